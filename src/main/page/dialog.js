@@ -18,7 +18,7 @@ const moved = () => open.action.closes || actingMember() === self.value?.name ? 
 
 /** Opens an action; `given` are the values that are known, such as the member. */
 export function act(action, given = {}) {
-  if (action !== Unlock && (locked() || action.forOwner && !session.owner && !session.role)) {
+  if (action !== Unlock && locked()) {
     act(Unlock, { next: () => act(action, given) });
     return;
   }

@@ -2,7 +2,7 @@
 import { h, onMounted, reactive, ref } from "./lib/vue.js";
 import { balancer } from "./delivery.js";
 import { Login, Unlock } from "./login.js";
-import { locked, session } from "./session.js";
+import { locked, session, tokenRefused } from "./session.js";
 
 /**
  * @template {object} V
@@ -13,7 +13,7 @@ const formOf = (method) => ({
     const form = ref(/** @type {HTMLFormElement | null} */ (null));
     const values = /** @type {V} */ (reactive(method.start()));
     const state = reactive({ busy: false, problem: "" });
-    onMounted(() => form.value?.querySelector("input")?.focus());
+    onMounted(() => form.value?.parentElement?.querySelector("input")?.focus()); // The login comes first, if there are two forms.
 
     /** @param {Event} event */
     async function submit(event) {
@@ -61,5 +61,6 @@ const Balanced = () => h("p", { class: "notice" }, [
 export const Entrance = () => h("main", h("section", { class: "entrance act", "aria-labelledby": "entrance-title" }, [
   h("h2", { id: "entrance-title" }, session.login ? "Log in" : locked() ? Unlock.label : "Authentication required"),
   balancer.noticed && (session.login || locked()) ? Balanced() : null,
-  session.login ? h(LoginForm) : locked() ? [h("p", Unlock.about()), h(TokenForm)] : Denied(),
+  session.login ? h(LoginForm) : locked() ? null : Denied(),
+  locked() || tokenRefused() ? [h("p", Unlock.about()), h(TokenForm)] : null,
 ]));

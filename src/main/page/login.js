@@ -4,12 +4,12 @@ import { balancer } from "./delivery.js";
 import { Text } from "./fields.js";
 import { h } from "./lib/vue.js";
 import { post } from "./requests.js";
-import { askSession, prove, session } from "./session.js";
+import { askSession, prove, session, tokenRefused } from "./session.js";
 
 export const Login = {
   id: "login",
   label: "Log in",
-  about: () => session.reading === "login" ? "Log in to view this dashboard." : "Log in to perform actions.",
+  about: () => session.mayRead ? "Log in to perform actions." : "Log in to view this dashboard.",
   start: () => ({ user: "", password: "" }),
   fields: (values) => [
     Text(values, "user", "Username", { autocomplete: "username" }),
@@ -29,14 +29,33 @@ export const Login = {
 const anyMember = () => balancer.noticed && !session.member.name;
 const host = () => anyMember() ? "any member's host" : session.member.name ? `the host of ${session.member.name}` : "the peer's host";
 
+const quoted = (path) => /\s/.test(path) ? `"${path}"` : path;
+
+/** Prints the token. Only a shell in the container can expand a pattern for its files. */
+function command() {
+  const { containerExec, tokenFile } = session;
+  const cat = `cat ${anyMember() ? tokenFile.replace(/\d+\.token$/, "*.token") : quoted(tokenFile)}`;
+  return !containerExec ? cat : `${containerExec} ${anyMember() ? `sh -c '${cat}'` : cat}`;
+}
+
+const why = () => tokenRefused() && !balancer.noticed
+  ? "The token in this browser is not valid. The peer creates a new one each time it starts."
+  : "The owner token proves that you run this peer.";
+
+/** The link leads to a file, which only a browser on the same file system can open. */
+const linkUsable = () => session.linkLogged && !session.containerExec;
+
+const where = () => !session.containerExec ? `on ${host()}`
+  : `outside ${anyMember() ? "any member's container" : session.member.name ? `the container of ${session.member.name}` : "the peer's container"}`;
+
 /** Comes before what only the user who runs the peer may do; `next` is that. */
 export const Unlock = {
   id: "unlock",
   label: "Owner token required",
-  about: () => `The owner token proves that you run this peer. To display it, run this command on ${host()}:`,
+  about: () => `${why()} ${linkUsable() ? "Open the link in its log, or display the token with" : "To display it, run"} this command ${where()}:`,
   start: () => ({ token: "", next: null }),
   fields: (values) => [
-    h("pre", { class: "command", key: "command" }, h("code", `cat ${anyMember() ? session.tokenFile.replace(/\d+\.token$/, "*.token") : session.tokenFile}`)),
+    h("pre", { class: "command", key: "command" }, h("code", command())),
     Text(values, "token", "Token", { type: "password", autocomplete: "off" }),
   ],
   check: ({ token }) => /^\s*[\w-]{43}\s*$/.test(token) ? "" : "The token must be 43 characters long and contain only letters, digits, - and _.",
@@ -46,7 +65,7 @@ export const Unlock = {
   async run({ token }) {
     prove(token.trim());
     await askSession();
-    if (!session.allowed || !session.owner) {
+    if (session.tokenFile || !session.mayRead) {
       throw new Error("Invalid token. The token changes each time the peer starts.");
     }
   },

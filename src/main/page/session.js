@@ -11,7 +11,7 @@ const SOLE_SERVER_RESPONSES = 6;
 
 export const LOGIN_ENDED = "Your login has ended or was not accepted. Reload the page to log in again. Behind a load balancer, every member must accept the login.";
 
-const NOBODY = { user: "", role: "", reason: "", allowed: false, login: false, owner: true, tokenFile: "", mayRead: true };
+const NOBODY = { user: "", role: "", reason: "", allowed: false, login: false, owner: true, tokenFile: "", containerExec: "", linkLogged: false, mayRead: true };
 
 /** `member` has sent this answer, and the page follows it. Its clock is about `clockOffset` milliseconds ahead of the browser's. */
 export const session = reactive({ ...NOBODY, member: ANY_MEMBER, clockOffset: 0, known: false, actions: "", reading: "open" });
@@ -45,12 +45,20 @@ export function prove(given) {
   }
 }
 
-/** The link that the start has printed; the address does not keep what it brought. */
+/** Whether the browser has a token that the server does not accept. */
+export const tokenRefused = () => session.tokenFile !== "" && token !== "";
+
+/** From the link of the peer's start, which the address does not keep, or else from the demo's page or an earlier visit. */
 function takeToken(hash) {
   const [, given] = LINK.exec(hash) ?? [];
   if (given) {
     prove(given);
     history.replaceState(history.state, "", location.pathname + location.search);
+    return;
+  }
+  const supplied = document.querySelector('meta[name="gossip-token"]')?.content;
+  if (supplied) {
+    prove(supplied);
     return;
   }
   try {
@@ -154,6 +162,14 @@ takeToken(location.hash);
 window.addEventListener("hashchange", (event) => {
   takeToken(new URL(event.newURL).hash);
   askSession();
+});
+
+// The link, opened in another tab.
+window.addEventListener("storage", ({ key, newValue }) => {
+  if (key === KEPT && newValue) {
+    token = newValue;
+    askSession();
+  }
 });
 
 /** Bytes travel as base64. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.ChildJvm;
+import io.gossip.Owner;
 import io.gossip.harness.Poll;
 import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonObject;
@@ -92,6 +93,8 @@ class KilledAppIT {
   private static String page(String portAndPath) throws IOException {
     var http = URI.create("http://127.0.0.1:" + portAndPath).toURL().openConnection(Proxy.NO_PROXY);
     http.setReadTimeout(30_000);
+    http.setRequestProperty(
+        "authorization", Owner.authorization("http://127.0.0.1:" + portAndPath));
     try (InputStream in = http.getInputStream()) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }

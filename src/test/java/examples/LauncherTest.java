@@ -82,7 +82,9 @@ class LauncherTest {
     Vertx vertx = launch(MainVerticle.class.getName(), sample(port));
     try {
       JsonObject list =
-          LocalHttp.body(vertx, port, "/api/v1/members").await(10, TimeUnit.SECONDS).toJsonObject();
+          LocalHttp.asOwner(vertx, port, "/api/v1/members")
+              .await(10, TimeUnit.SECONDS)
+              .toJsonObject();
       JsonObject self = list.getJsonArray("members").getJsonObject(0);
       assertEquals("a", self.getString("name"));
       assertEquals(new JsonObject().put("role", "web"), self.getJsonObject("tags"));

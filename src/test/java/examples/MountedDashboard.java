@@ -16,7 +16,7 @@ public final class MountedDashboard {
     Router router = Router.router(vertx);
     router.get("/orders").handler(rc -> rc.end("orders"));
 
-    return GossipDashboard.create(vertx, new WebOptions().setActions("token"))
+    return GossipDashboard.create(vertx, new WebOptions())
         .compose(
             dashboard -> {
               dashboard.mount(router, "/gossip");

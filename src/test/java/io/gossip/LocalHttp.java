@@ -20,6 +20,12 @@ public final class LocalHttp {
     return get(vertx, port, path, request -> request.send().compose(HttpClientResponse::body));
   }
 
+  /** The same with the owner token. */
+  public static Future<Buffer> asOwner(Vertx vertx, int port, String path) {
+    HttpClient client = vertx.createHttpClient();
+    return Owner.body(client, "http://127.0.0.1:" + port + path).andThen(ended -> client.close());
+  }
+
   /** The exchange sends the request and reads the whole response. */
   public static <T> Future<T> get(
       Vertx vertx, int port, String path, Function<HttpClientRequest, Future<T>> exchange) {

@@ -14,8 +14,6 @@ import io.gossip.web.WebVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,10 +100,7 @@ class ThreeVerticlesTest {
   }
 
   private static Future<Map<String, String>> states(Member member) {
-    return member
-        .http()
-        .request(HttpMethod.GET, member.web().actualPort(), "127.0.0.1", "/api/v1/members")
-        .compose(request -> request.send().compose(HttpClientResponse::body))
+    return Owner.body(member.http(), member.web().url() + "/api/v1/members")
         .map(
             body ->
                 body.toJsonObject().getJsonArray("members").stream()

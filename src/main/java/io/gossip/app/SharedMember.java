@@ -8,7 +8,6 @@ import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.integration.cluster.data.DataVerticle;
 import io.gossip.node.GossipVerticle;
 import io.gossip.web.GossipDashboard;
-import io.gossip.web.WebOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -56,13 +55,6 @@ final class SharedMember {
   /** Deploys nothing, because the cluster manager runs the verticles. */
   void useManager() {
     managed = true;
-    WebOptions web = configuration.options().getWeb();
-    if (web != null && !web.actionsChosen()) {
-      LOG.warn(
-          "The cluster manager's dashboard on port {} trusts clients that appear to be local, which"
-              + " behind a proxy can be anyone. Set web.actions or GOSSIP_WEB_ACTIONS to token",
-          web.getPort());
-    }
   }
 
   Future<Void> started() {
@@ -123,9 +115,7 @@ final class SharedMember {
     if (mounted == null
         || mounted.failed()
         || (mounted.succeeded() && !mounted.result().running())) {
-      mounted =
-          GossipDashboard.create(vertx, DashboardOptions.mounted(configuration))
-              .map(GossipDashboard::requireCredentials);
+      mounted = GossipDashboard.create(vertx, DashboardOptions.mounted(configuration));
     }
     return mounted;
   }

@@ -1,6 +1,7 @@
 package io.gossip.cli;
 
 import io.gossip.bus.Addresses;
+import io.gossip.bus.internal.Loopback;
 import io.gossip.cli.agent.Lifetime;
 import io.gossip.cli.agent.StartFailure;
 import io.gossip.cli.common.CommandFailed;
@@ -11,10 +12,10 @@ import io.gossip.cli.common.TemporaryFolder;
 import io.gossip.cli.common.Tty;
 import io.gossip.cli.common.WrongUsage;
 import io.gossip.cli.demo.DemoCluster;
+import io.gossip.cli.demo.DemoPage;
 import io.gossip.cli.sim.SimulatedGroup;
 import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
-import io.gossip.web.WebOptions;
 import io.gossip.web.WebVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -22,6 +23,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -107,10 +109,9 @@ final class DemoCommand implements Callable<Integer> {
     Path folder = TemporaryFolder.create("gossip-demo");
     DemoCluster cluster = new DemoCluster(vertx, folder, clustered);
     Lifetime.endsWith(vertx, () -> cluster.stop().eventually(() -> delete(vertx, folder)));
-    WebVerticle page = serveDashboard(vertx, at);
+    WebVerticle page = serveDashboard(vertx, at, cluster);
     cluster.startPeer();
-    // A journal has other readers than the user, so only a terminal gets the owner's link.
-    say("dashboard " + (Tty.interactive() ? page.ownerUrl() : page.url()));
+    say("dashboard " + link(page, at));
     for (int i = 1; i < count; i++) {
       cluster.startPeer();
     }
@@ -120,8 +121,14 @@ final class DemoCommand implements Callable<Integer> {
     return 0;
   }
 
-  private static WebVerticle serveDashboard(Vertx vertx, HostAndPort at) throws Exception {
-    WebVerticle page = new WebVerticle(new WebOptions().setHost(at.host()).setPort(at.port()));
+  /** Beyond loopback, actions need the token. A journal has other readers than a terminal. */
+  private static String link(WebVerticle page, HostAndPort at) {
+    return Tty.interactive() && !Loopback.is(at.host()) ? page.ownerUrl() : page.url();
+  }
+
+  private static WebVerticle serveDashboard(
+      Vertx vertx, HostAndPort at, @Nullable DemoCluster cluster) throws Exception {
+    WebVerticle page = DemoPage.verticle(vertx, at, cluster);
     try {
       vertx.deployVerticle(page).await(START_SECONDS, TimeUnit.SECONDS);
     } catch (Exception e) { // Vert.x throws the cause as it is, checked or not.
@@ -143,7 +150,7 @@ final class DemoCommand implements Callable<Integer> {
     SimulatedGroup group =
         new SimulatedGroup(simulated, Addresses.DEFAULT_PREFIX, System.nanoTime());
     vertx.deployVerticle(group).await(START_SECONDS, TimeUnit.SECONDS);
-    say("dashboard " + serveDashboard(vertx, at).url());
+    say("dashboard " + link(serveDashboard(vertx, at, null), at));
     say("press Ctrl-C to stop the demo");
     Lifetime.untilStopped();
     return 0;

@@ -2,7 +2,6 @@ package io.gossip.web;
 
 import io.gossip.bus.OptionRule;
 import io.gossip.isolation.JsonFormat;
-import io.gossip.web.auth.Login;
 import io.gossip.web.auth.Role;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -16,24 +15,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * The dashboard and HTTP API, served under a path of an application's own {@link Router}. It has
  * the routes and access rules of {@link WebVerticle} but opens no port. Thread-safe.
  *
- * <p>Unless you {@linkplain #mount(Router, String, Function) use the application's login}, set
- * {@link WebOptions#setActions actions} to {@code token}, so that all data and actions except
- * health checks require the {@link #ownerToken owner token} or a login. The default trusts local
- * clients and logs a warning, because a proxy can make every client appear local.
- *
- * <p>With the default {@link WebOptions#setHost host}, clients that are recognizably remote are
- * rejected, wherever the application listens. Set it to {@code 0.0.0.0} to serve other clients too.
- * The {@code port} option is ignored, and TLS is configured on the application's server.
+ * <p>Every client of the application can reach it, so only its health checks and static files are
+ * public, even if {@code reading} is {@code open}. The rest requires the {@link #ownerToken owner
+ * token} or a login, unless you {@linkplain #mount(Router, String, Function) use the application's
+ * login}. The options {@code host} and {@code port} are ignored, and TLS is configured on the
+ * application's server.
  */
 public final class GossipDashboard {
   private static final String SHARED = "gossip.web.dashboards";
@@ -44,13 +38,9 @@ public final class GossipDashboard {
 
   private final Vertx vertx;
   private final MountVerticle verticle;
-  private final WebOptions options;
-  private final AtomicBoolean warned = new AtomicBoolean();
-  private volatile boolean requiresCredentials;
   private @Nullable Future<Void> closed;
 
-  private GossipDashboard(Vertx vertx, MountVerticle verticle, WebOptions options) {
-    this.options = options;
+  private GossipDashboard(Vertx vertx, MountVerticle verticle) {
     this.vertx = vertx;
     this.verticle = verticle;
   }
@@ -74,12 +64,12 @@ public final class GossipDashboard {
     if (existing != null) {
       return Future.fromCompletionStage(existing.dashboard(), caller);
     }
-    WebOptions copy = new WebOptions(options);
-    MountVerticle verticle = new MountVerticle(copy, () -> dashboards.remove(key));
+    MountVerticle verticle =
+        new MountVerticle(new WebOptions(options), () -> dashboards.remove(key));
     vertx
         .deployVerticle(verticle)
         .onComplete(
-            id -> created.complete(new GossipDashboard(vertx, verticle, copy)),
+            id -> created.complete(new GossipDashboard(vertx, verticle)),
             failure -> {
               dashboards.remove(key);
               created.completeExceptionally(failure);
@@ -95,18 +85,6 @@ public final class GossipDashboard {
    * @throws IllegalArgumentException if the path is the root or contains a wildcard or parameter
    */
   public GossipDashboard mount(Router router, String path) {
-    if (requiresCredentials && !Login.guardsReading(options, true)) {
-      throw OptionRule.broken(
-          "web.actions",
-          "be token for a mounted dashboard unless web.reading is login",
-          options.getActions());
-    }
-    if (options.trustsAddressesByDefault() && !warned.getAndSet(true)) {
-      LoggerFactory.getLogger(GossipDashboard.class)
-          .warn(
-              "The mounted dashboard trusts clients that appear to be local, which behind a proxy can be"
-                  + " anyone. Set actions to token, to require the owner token or a login");
-    }
     return addRoute(router, path, null);
   }
 
@@ -116,7 +94,7 @@ public final class GossipDashboard {
    * no access to other mounts. Only its static files and health checks need no role.
    *
    * <p>An event stream ends within 60 seconds, so that the client must pass the login again. The
-   * options {@code host}, {@code allowedHosts} and {@code actions: off} still apply.
+   * options {@code allowedHosts} and {@code actions: off} still apply.
    *
    * @param roles returns the role of {@link RoutingContext#user()}, or {@code null} to deny access,
    *     as an exception also does. It runs on the context of each request, and must not block
@@ -130,18 +108,6 @@ public final class GossipDashboard {
         user -> Optional.ofNullable(roles.apply(user)).map(DashboardRole::permissions));
   }
 
-  /**
-   * Refuses any later mount that could be read without credentials. Options that leave a private
-   * port open must not open the application's public one as well.
-   *
-   * @hidden
-   */
-  @SuppressWarnings("InvalidBlockTag") // Javadoc allows @hidden on methods.
-  public GossipDashboard requireCredentials() {
-    requiresCredentials = true;
-    return this;
-  }
-
   private GossipDashboard addRoute(
       Router router, String path, @Nullable Function<User, Optional<Role>> roles) {
     if (!PATH.matcher(path).matches()) {
@@ -153,8 +119,9 @@ public final class GossipDashboard {
   }
 
   /**
-   * The secret that grants full access; empty unless {@code actions} is {@code token} or {@code
-   * loopback}. Send it as a bearer token, or append {@code #token=TOKEN} to the dashboard's URL.
+   * The secret that permits reading and, if {@code actions} is {@code token}, all actions; empty
+   * once the dashboard is closed. Send it as a bearer token, or append {@code #token=TOKEN} to the
+   * dashboard's URL.
    */
   public Optional<String> ownerToken() {
     return verticle.ownerToken();

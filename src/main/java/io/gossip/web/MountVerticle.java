@@ -1,9 +1,7 @@
 package io.gossip.web;
 
-import io.gossip.bus.OptionRule;
 import io.gossip.bus.internal.HttpRoute;
 import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.Loopback;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.web.auth.ApplicationLogin;
 import io.gossip.web.auth.Audit;
@@ -97,13 +95,6 @@ final class MountVerticle extends VerticleBase {
           "tlsCertificate, tlsKey, tlsPasswordFile and tlsClientAuthorities must not be set for a"
               + " mounted dashboard: configure TLS on the application's server");
     }
-    String host = options.getHost();
-    if (!Loopback.is(host) && !host.equals("0.0.0.0") && !host.equals("::")) {
-      throw OptionRule.broken(
-          "host",
-          "be 127.0.0.1 (local clients) or 0.0.0.0 (all clients) for a mounted dashboard",
-          host);
-    }
     Login.checkTogether(options);
   }
 
@@ -112,7 +103,7 @@ final class MountVerticle extends VerticleBase {
   }
 
   Optional<String> ownerToken() {
-    return Optional.ofNullable(routes).flatMap(WebRoutes::ownerToken);
+    return Optional.ofNullable(routes).map(open -> open.owner().text());
   }
 
   /**

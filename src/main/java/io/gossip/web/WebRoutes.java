@@ -4,7 +4,6 @@ import io.gossip.bus.Addresses;
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.internal.AlignedTimers;
-import io.gossip.bus.internal.Loopback;
 import io.gossip.client.GossipClient;
 import io.gossip.isolation.Workers;
 import io.gossip.web.api.EventLog;
@@ -22,8 +21,8 @@ import io.gossip.web.api.ServiceRoutes;
 import io.gossip.web.auth.ActionGuard;
 import io.gossip.web.auth.Audit;
 import io.gossip.web.auth.AuditTrail;
+import io.gossip.web.auth.ContainerExec;
 import io.gossip.web.auth.HostGuard;
-import io.gossip.web.auth.LocalClientGuard;
 import io.gossip.web.auth.Login;
 import io.gossip.web.auth.MemberGuard;
 import io.gossip.web.auth.OwnerToken;
@@ -42,11 +41,9 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
-import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -61,7 +58,7 @@ final class WebRoutes {
   private final Vertx vertx;
   private final WebOptions options;
   private final @Nullable Login login;
-  private final @Nullable OwnerToken owner;
+  private final OwnerToken owner;
   private final EventLog log;
   private final EventStreams streams;
   private final PeerWatch watch;
@@ -82,15 +79,13 @@ final class WebRoutes {
       Vertx vertx,
       WebOptions options,
       @Nullable Login login,
+      OwnerToken owner,
       boolean mounted,
       Consumer<String> audit) {
     this.vertx = vertx;
     this.options = options;
     this.login = login;
-    this.owner =
-        List.of("loopback", "token").contains(options.getActions())
-            ? new OwnerToken(System::getenv, Path.of(System.getProperty("java.io.tmpdir")))
-            : null;
+    this.owner = owner;
     this.log = new EventLog(options.getEventsKept());
     this.streams = new EventStreams(vertx, log, options.getMaxStreams());
     this.watch =
@@ -118,10 +113,21 @@ final class WebRoutes {
       boolean mounted,
       Login.Lifetime sessions,
       Consumer<String> audit) {
-    return Login.open(vertx, options, sessions, mounted)
+    // The public may not learn the names of the members behind an application's address.
+    return Workers.FILES
+        .run(vertx, () -> ContainerExec.detect(System::getenv, Path.of("/"), !mounted))
         .map(
-            login -> {
-              WebRoutes routes = new WebRoutes(vertx, options, login.orElse(null), mounted, audit);
+            exec ->
+                new OwnerToken(System::getenv, Path.of(System.getProperty("java.io.tmpdir")), exec))
+        .compose(
+            owner ->
+                Login.open(vertx, options, sessions, mounted)
+                    .map(
+                        login ->
+                            new WebRoutes(
+                                vertx, options, login.orElse(null), owner, mounted, audit)))
+        .map(
+            routes -> {
               routes.subscribe();
               routes.addOwnRoutes();
               return routes;
@@ -146,32 +152,27 @@ final class WebRoutes {
     return problems;
   }
 
-  Optional<String> ownerToken() {
-    return Optional.ofNullable(owner).map(OwnerToken::text);
+  OwnerToken owner() {
+    return owner;
   }
 
   Future<Integer> sessionCount() {
     return login == null ? Future.succeededFuture(0) : login.count();
   }
 
-  /** Writes the owner token file for the given port, if there is a token. */
-  Future<?> writeOwnerToken(int port) {
-    return withOwnerToken(token -> token.listening(port));
+  /** See {@link OwnerToken#listening}. */
+  Future<?> writeOwnerToken(String address, int port, String url) {
+    return blocking(() -> owner.listening(address, port, url));
   }
 
   Future<?> close() {
     streams.close();
     Future<Void> loginClosed = login == null ? Future.succeededFuture() : login.close();
-    return loginClosed
-        .eventually(() -> withOwnerToken(OwnerToken::remove))
-        .eventually(watch::close);
+    return loginClosed.eventually(() -> blocking(owner::remove)).eventually(watch::close);
   }
 
-  private Future<?> withOwnerToken(Consumer<OwnerToken> blocking) {
-    OwnerToken token = owner;
-    return token == null
-        ? Future.succeededFuture()
-        : Workers.FILES.run(vertx, Executors.callable(() -> blocking.accept(token)));
+  private Future<?> blocking(Runnable work) {
+    return Workers.FILES.run(vertx, Executors.callable(work));
   }
 
   private void subscribe() {
@@ -218,15 +219,21 @@ final class WebRoutes {
     Source source = new Source(new TrustedProxies(options.getTrustedProxies()));
     HealthRoutes health = new HealthRoutes(peer, watch, monitor, rc -> !closed || guard.proven(rc));
     MemberGuard member = new MemberGuard(watch::name, closed);
-    Route all = router.route().handler(new Audit(source, trail)).handler(new SecurityHeaders());
-    if (mounted && Loopback.is(options.getHost())) {
-      all.handler(new LocalClientGuard());
-    }
-    all.handler(new HostGuard(options)).handler(new PathGuard()).handler(member);
+    String advice =
+        mounted || !options.getReading().equals("token")
+            ? ""
+            : "On another host, use an API token from gossip token, or set the web option reading to open.";
+    router
+        .route()
+        .handler(new Audit(source, trail))
+        .handler(new SecurityHeaders())
+        .handler(new HostGuard(options, mounted))
+        .handler(new PathGuard())
+        .handler(member);
     for (String api : List.of("/api/v1", "/api")) {
       new SessionRoutes(options, closed, guard, login).mount(router, api, member);
       if (closed) {
-        guard.guardLooking(router.route(api + "/*"), member);
+        guard.guardLooking(router.route(api + "/*"), member, advice);
       }
       new PeerRoutes(peer, watch, log).mount(router, api);
       services.mount(router, api);
@@ -247,11 +254,13 @@ final class WebRoutes {
         };
     ExtraRoutes.of(vertx)
         .ifPresent(
-            extra -> extra.mount(router, guard::guard, () -> own.runOnContext(peerReplaced)));
+            extra ->
+                extra.mount(
+                    router, guard::guard, () -> own.runOnContext(peerReplaced), owner.text()));
     health.mount(router);
     DocRoutes.mount(vertx, router);
     if (metricsClosed) {
-      guard.guardLooking(router.route(MetricsRoute.PATH), member);
+      guard.guardLooking(router.route(MetricsRoute.PATH), member, advice);
     }
     new MetricsRoute(peer, monitor, problems::certificateExpiry, counts).mount(router);
     PageAssets.mount(vertx, router, mounted);

@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
  * The verticle must run in the peer's Vert.x instance, and keeps running while the peer is
  * unavailable.
  *
+ * <p>By default, reading and actions require the owner token. The start logs a {@code file:} link
+ * that opens the dashboard with it, and that only the user who runs this JVM can follow.
+ *
  * <p>It needs its own port. To use the application's port, see {@link GossipDashboard}.
  */
 public final class WebVerticle extends VerticleBase {
@@ -136,14 +139,15 @@ public final class WebVerticle extends VerticleBase {
   }
 
   /**
-   * Returns the dashboard URL with the owner token, which gives a browser full access. Share it
-   * only with the user who runs this JVM. Returns {@link #url} unless {@code actions} is {@code
-   * token} or {@code loopback}.
+   * Returns the dashboard URL with the owner token, which lets a browser read and, if {@code
+   * actions} is {@code token}, act. Share it only with the user who runs this JVM, and do not log
+   * it.
    *
    * @throws IllegalStateException if the verticle has not been deployed
    */
   public String ownerUrl() {
-    return url() + routes.ownerToken().map(token -> "/#token=" + token).orElse("");
+    String checked = url();
+    return routes.owner().link(checked);
   }
 
   private static Future<WebRoutes> defaultRoutes(Vertx vertx, WebOptions options) {
@@ -180,22 +184,14 @@ public final class WebVerticle extends VerticleBase {
     url = scheme + new HostAndPort(anywhere ? "localhost" : host, port);
     // Unlike the URL for a browser, this shows who can connect.
     String listening = scheme + new HostAndPort(bound.hostAddress(), port);
-    if (options.getActions().equals("loopback")) {
-      LOG.info(
-          "Dashboard {} grants write access to all local clients, including remote"
-              + " clients of a local proxy that does not forward their address. Behind a"
-              + " proxy, set actions to token",
-          listening);
-    } else {
-      LOG.info(
-          "Dashboard is listening on {}, with actions set to {}", listening, options.getActions());
-    }
+    LOG.info(
+        "Dashboard is listening on {}, with actions set to {}", listening, options.getActions());
     if (tls != null) {
       TlsReload certificate =
           new TlsReload(vertx, new TlsFiles(options), server, tls, Clock.systemUTC());
       certificate.start(certificateLookMillis);
       routes.problems().watch(certificate);
     }
-    return routes.writeOwnerToken(port);
+    return routes.writeOwnerToken(bound.hostAddress(), port, url);
   }
 }

@@ -85,13 +85,17 @@ class SharedDashboardTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"off", "loopback"})
-  void optionsForAPrivatePortDoNotOpenTheApplicationsPort(String actions) {
-    Gossip gossip = Gossip.start(vertx, null, peer, web.setActions(actions)).await();
+  @ValueSource(strings = {"off", "token"})
+  void optionsForAPrivatePortDoNotOpenTheApplicationsPort(String actions) throws Exception {
+    Gossip gossip =
+        Gossip.start(vertx, null, peer, web.setActions(actions).setReading("open")).await();
+    gossip.mount(router, "/gossip").await();
+    int port =
+        vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();
 
-    assertThatThrownBy(() -> gossip.mount(router, "/gossip").await())
-        .hasMessageContainingAll("web.actions must be token", actions);
-    assertThat(router.getRoutes()).isEmpty();
+    assertThat(status(request(web.getPort(), "/api/v1/members"))).isEqualTo(200);
+    assertThat(status(request(port, "/gossip/api/v1/members"))).isEqualTo(401);
+    assertThat(status(request(port, "/gossip/metrics"))).isEqualTo(401);
   }
 
   @Test

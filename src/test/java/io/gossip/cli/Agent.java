@@ -1,5 +1,6 @@
 package io.gossip.cli;
 
+import io.gossip.Owner;
 import io.gossip.harness.Poll;
 import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonArray;
@@ -7,7 +8,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -100,8 +100,7 @@ public final class Agent implements AutoCloseable {
   }
 
   private Map<String, String> states() throws IOException, InterruptedException {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(dashboard + "/api/v1/members")).timeout(STATES).build();
+    HttpRequest request = Owner.request(dashboard + "/api/v1/members").timeout(STATES).build();
     JsonObject list = new JsonObject(HTTP.send(request, BodyHandlers.ofString()).body());
     Map<String, String> states = new TreeMap<>();
     for (Object member : list.getJsonArray("members", new JsonArray())) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NoRetry;
+import io.gossip.Owner;
 import io.gossip.Seeds;
 import io.gossip.client.GossipClient;
 import io.gossip.member.Member;
@@ -13,7 +14,6 @@ import io.gossip.node.LoopbackPeers;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -181,9 +181,7 @@ class CrashIT {
   /** What an answer names is stored: the store answers only after it has written. */
   private Set<String> ask(String dashboard) throws Exception {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create(dashboard + "/api/v1/members/beside/why"))
-            .timeout(PATIENCE)
-            .build();
+        Owner.request(dashboard + "/api/v1/members/beside/why").timeout(PATIENCE).build();
     Set<String> events = new HashSet<>();
     HttpResponse<String> answer;
     try {

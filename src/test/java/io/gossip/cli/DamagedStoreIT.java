@@ -9,9 +9,9 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import io.gossip.NoRetry;
+import io.gossip.Owner;
 import io.gossip.web.SystemChromium;
 import io.vertx.core.json.JsonObject;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -58,7 +58,7 @@ class DamagedStoreIT {
       problem = ready.getJsonArray("problems").getString(0);
       assertTrue(problem.startsWith("store: "), problem);
       assertTrue(problem.contains("a.db."), problem);
-      onTheDashboard(agent.dashboard(), problem);
+      onTheDashboard(Owner.link(agent.dashboard()), problem);
       agent.terminate();
       agent.exitCode(PATIENCE);
     }
@@ -89,7 +89,7 @@ class DamagedStoreIT {
   }
 
   private static JsonObject get(String url) throws Exception {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE).build();
+    HttpRequest request = Owner.request(url).timeout(PATIENCE).build();
     HttpClient http = HttpClient.newHttpClient();
     return new JsonObject(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
   }

@@ -116,7 +116,7 @@ class DebugCommandTest {
                     bundle.getOrDefault(name, "").contains(expected),
                     name + ": " + bundle.getOrDefault(name, bundle.get("index.json"))));
 
-    flags.removeIf(flag -> flag.startsWith("--token-file"));
+    Files.writeString(folder.resolve("token"), "wrong");
     Console anonymous = run("debug", "--output=" + folder.resolve("other.zip"));
     assertEquals(1, anonymous.exit());
     assertTrue(anonymous.err().contains("--token-file"), anonymous.err());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.NoRetry;
+import io.gossip.Owner;
 import io.gossip.client.GossipClient;
 import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
@@ -14,7 +15,6 @@ import io.gossip.node.LoopbackPeers;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -131,7 +131,7 @@ class FullDiskIT {
   }
 
   private JsonObject get(String url) throws Exception {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE).build();
+    HttpRequest request = Owner.request(url).timeout(PATIENCE).build();
     return new JsonObject(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
   }
 }

@@ -65,7 +65,7 @@ class LargeGroupBench {
     try (SystemChromium chromium = new SystemChromium()) {
       SimulatedGroup group = new SimulatedGroup(PEERS, "gossip", 7).calm();
       vertx.deployVerticle(group).await(60, TimeUnit.SECONDS);
-      WebVerticle web = new WebVerticle(new WebOptions().setPort(0));
+      WebVerticle web = new WebVerticle(new WebOptions().setPort(0).setReading("open"));
       vertx.deployVerticle(web).await(20, TimeUnit.SECONDS);
       BrowserContext context =
           chromium

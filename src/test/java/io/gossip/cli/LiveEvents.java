@@ -1,9 +1,9 @@
 package io.gossip.cli;
 
+import io.gossip.Owner;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -31,7 +31,7 @@ final class LiveEvents implements AutoCloseable {
 
   static LiveEvents of(Agent agent) throws IOException, InterruptedException {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create(agent.dashboard() + "/api/v1/events"))
+        Owner.request(agent.dashboard() + "/api/v1/events")
             .header("accept", "text/event-stream")
             .build();
     HttpResponse<InputStream> answer =

@@ -109,9 +109,10 @@ class TokenCommandTest {
                   .setUsers(folder.resolve("users").toString()));
       vertx.deployVerticle(verticle).await(20, TimeUnit.SECONDS);
       String web = "127.0.0.1:" + verticle.actualPort();
+      Path wrong = Files.writeString(folder.resolve("wrong"), "wrong");
       assertEquals(
           "gossip rtt: Login required. (authenticate with --user NAME and GOSSIP_PASSWORD, or with --token-file)\n",
-          Console.run("rtt", "a", "b", "--web", web).err());
+          Console.run("rtt", "a", "b", "--web", web, "--token-file", wrong.toString()).err());
       assertEquals(
           "gossip rtt: The peer is not started: no handler is registered for gossip.rtt in this Vert.x instance.\n",
           Console.run("rtt", "a", "b", "--web", web, "--token-file", token.toString()).err());

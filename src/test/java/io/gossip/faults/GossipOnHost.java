@@ -1,8 +1,8 @@
 package io.gossip.faults;
 
+import io.gossip.Owner;
 import io.gossip.cli.Jar;
 import io.gossip.harness.OnHost;
-import io.gossip.harness.Processes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
@@ -10,6 +10,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -101,27 +102,18 @@ final class GossipOnHost implements Watched {
     }
   }
 
-  /** Sends a user event from the host itself, which needs no login. */
-  void sendEvent(String event) throws IOException, InterruptedException {
-    String body = "{\"name\":\"" + event + "\"}";
-    String request =
-        "POST /api/v1/event HTTP/1.1\\r\\nhost: 127.0.0.1:"
-            + WEB_PORT
-            + "\\r\\ncontent-type: application/json\\r\\nconnection: close\\r\\ncontent-length: "
-            + body.length()
-            + "\\r\\n\\r\\n";
-    String script =
-        "exec 3<>/dev/tcp/127.0.0.1/"
-            + WEB_PORT
-            + "; printf '"
-            + request
-            + "%s' '"
-            + body
-            + "' >&3; head -1 <&3";
-    String answer =
-        Processes.run(network.on(name, new ProcessBuilder("bash", "-c", script)), 20).output();
-    if (!answer.contains(" 200 ")) {
-      throw new IOException(name + " did not take the event: " + answer.strip());
+  /** Sends a user event. */
+  void sendEvent(String event) throws IOException {
+    HttpURLConnection connection = connect("/api/v1/event");
+    connection.setRequestProperty("content-type", "application/json");
+    connection.setDoOutput(true);
+    try (OutputStream body = connection.getOutputStream()) {
+      body.write(JsonObject.of("name", event).toBuffer().getBytes());
+      if (connection.getResponseCode() != 200) {
+        throw new IOException(name + " did not take the event: " + connection.getResponseCode());
+      }
+    } finally {
+      connection.disconnect();
     }
   }
 
@@ -135,6 +127,7 @@ final class GossipOnHost implements Watched {
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
     connection.setConnectTimeout(CONNECT_MILLIS);
     connection.setReadTimeout(READ_MILLIS);
+    connection.setRequestProperty("authorization", Owner.authorization(uri.toString()));
     return connection;
   }
 

@@ -145,8 +145,6 @@ class PlatformsIT {
                 Files.readString(folder.resolve("secrets/cluster.key")).strip(),
                 "TLS_DIR",
                 "secrets"));
-    shop.environment()
-        .put("GOSSIP_WEB_OPTIONS", "{\"reading\": \"open\"}"); // The test has no token.
     pods.start(host, host, shop);
   }
 

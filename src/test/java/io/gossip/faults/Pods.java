@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.ChildJvm;
+import io.gossip.Owner;
 import io.gossip.cli.NetworkNamespaces;
 import io.gossip.harness.OnHost;
 import io.gossip.harness.Poll;
@@ -163,6 +164,9 @@ final class Pods implements AutoCloseable {
     URI uri = URI.create("http://" + network.address(host) + ":" + port + path);
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
     connection.setRequestMethod(method);
+    if (path.startsWith("/api/")) {
+      connection.setRequestProperty("authorization", Owner.authorization(uri.toString()));
+    }
     connection.setConnectTimeout(PATIENCE_SECONDS * 1_000);
     connection.setReadTimeout(PATIENCE_SECONDS * 1_000);
     try (InputStream body = connection.getInputStream()) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.ChildJvm;
+import io.gossip.Owner;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -41,7 +42,7 @@ public class ChildProcess {
   private volatile Process process;
   private volatile CommandPipe pipe;
   private volatile boolean running;
-  private volatile String ownerToken = "";
+  private volatile String authorization = "";
 
   /** {@code web} is the host and port of the HTTP API. */
   public ChildProcess(String name, Path log, String web) throws IOException {
@@ -158,25 +159,36 @@ public class ChildProcess {
     return response;
   }
 
-  /** Sends a GET request to the HTTP API. */
+  /** Sends a GET request to the HTTP API, as its owner if necessary. */
   public CompletableFuture<HttpResponse<String>> request(String path, int seconds) {
+    return get(path, seconds)
+        .thenCompose(
+            response -> {
+              if (response.statusCode() != 401) {
+                return CompletableFuture.completedFuture(response);
+              }
+              try {
+                authorization = Owner.bearer(response.body());
+              } catch (IOException e) {
+                return CompletableFuture.failedFuture(e);
+              }
+              return get(path, seconds);
+            });
+  }
+
+  private CompletableFuture<HttpResponse<String>> get(String path, int seconds) {
     URI uri = URI.create("http://" + web + path);
     HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(seconds));
-    if (!ownerToken.isEmpty()) {
-      request.header("Authorization", "Bearer " + ownerToken);
+    if (!authorization.isEmpty()) {
+      request.header("Authorization", authorization);
     }
     return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
   }
 
-  /** Returns the body of a successful response of the HTTP API, as its owner if necessary. */
+  /** Returns the body of a successful response of the HTTP API. */
   public JsonObject json(String path, int seconds) throws IOException, InterruptedException {
     try {
       HttpResponse<String> response = request(path, seconds).get();
-      if (response.statusCode() == 401) {
-        Path file = Path.of(new JsonObject(response.body()).getString("tokenFile"));
-        ownerToken = Files.readString(file).strip();
-        response = request(path, seconds).get();
-      }
       if (response.statusCode() != 200) {
         throw new IOException(path + " on " + name + ": " + response.body());
       }

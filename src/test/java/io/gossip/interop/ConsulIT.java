@@ -3,6 +3,7 @@ package io.gossip.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.Owner;
 import io.gossip.cli.Jar;
 import io.gossip.harness.Poll;
 import io.gossip.harness.Processes;
@@ -191,7 +192,7 @@ class ConsulIT {
 
   /** Returns the JSON body, or {@code empty} while the server is starting. */
   private String get(String url, String empty) throws Exception {
-    List<String> command = List.of(curl.toString(), "-s", "-m", "20", "--noproxy", "*", url);
+    List<String> command = Owner.curl(curl.toString(), url).command();
     return Optional.of(network.run(command).output())
         .filter(body -> body.startsWith(empty.substring(0, 1)))
         .orElse(empty);

@@ -8,6 +8,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ScreenshotAnimations;
+import io.gossip.Owner;
 import io.gossip.cli.Agent;
 import io.gossip.web.SystemChromium;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ class PoolDashboardIT {
       try (Agent first = ours("vertx-1", seed, "eu-1a");
           Agent second = ours("vertx-2", first.address(), "eu-1b")) {
         pool.theirs("db-1").done("join", second.address());
-        Page page = open(chromium, first.dashboard());
+        Page page = open(chromium, Owner.link(first.dashboard()));
         tags.forEach((name, shown) -> assertShown(page, name, shown));
         assertThat(page.locator(".self")).hasText("vertx-1");
         assertThat(page.locator(".verdict")).containsText("All 5 members are alive");

@@ -3,6 +3,7 @@ package io.gossip.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.Owner;
 import io.gossip.cli.Jar;
 import io.gossip.cli.NetworkNamespaces;
 import io.gossip.harness.Poll;
@@ -194,8 +195,7 @@ class TwoNetworksIT {
   }
 
   private String get(int number, String path) throws Exception {
-    ProcessBuilder curl =
-        new ProcessBuilder("curl", "-s", "--noproxy", "*", "http://127.0.0.1:8080" + path);
+    ProcessBuilder curl = Owner.curl("curl", "http://127.0.0.1:8080" + path);
     return Processes.run(hosts.on("h" + number, curl), PATIENCE_SECONDS).output();
   }
 

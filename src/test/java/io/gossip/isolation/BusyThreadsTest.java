@@ -128,7 +128,10 @@ class BusyThreadsTest {
   }
 
   private Future<String> get(String path) {
-    return LocalHttp.body(vertx, port, path).map(Buffer::toString);
+    return (path.startsWith("/api/")
+            ? LocalHttp.asOwner(vertx, port, path)
+            : LocalHttp.body(vertx, port, path))
+        .map(Buffer::toString);
   }
 
   private Void block() throws InterruptedException {

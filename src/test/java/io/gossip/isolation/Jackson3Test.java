@@ -66,7 +66,7 @@ class Jackson3Test {
     within(60, GossipClient.create(vertx).state().set("k", new JsonObject(ENCODED)));
     assertThat(within(60, GossipClient.create(vertx).event("e", VALUE)).payload().text())
         .isEqualTo(ENCODED);
-    assertThat(within(60, LocalHttp.body(vertx, web.actualPort(), "/api/v1/members")).toString())
+    assertThat(within(60, LocalHttp.asOwner(vertx, web.actualPort(), "/api/v1/members")).toString())
         .contains("\"name\":\"a\"");
     stop();
 

@@ -107,11 +107,9 @@ class ActionRoutesTest {
 
   @Test
   void keysAreReadUnderTheRuleOfActions() throws Exception {
-    for (String[] foreign :
-        new String[][] {{"origin", "http://evil.example"}, {"x-forwarded-for", "203.0.113.9"}}) {
-      assertEquals(403, site.get("/api/v1/keys", foreign).status(), foreign[0]);
-      assertEquals(403, site.get("/api/keys", foreign).status(), foreign[0]);
-    }
+    Site foreign = new Site(vertx, new WebOptions().setPort(0).setReading("open")).anonymous();
+    assertEquals(403, foreign.get("/api/v1/keys", "origin", "http://evil.example").status());
+    assertEquals(401, foreign.get("/api/keys").status());
     WebOptions off = new WebOptions().setPort(0).setAddress("actions").setActions("off");
     assertEquals(403, new Site(vertx, off).get("/api/v1/keys").status());
     assertTrue(peer.commands().isEmpty());
@@ -167,34 +165,22 @@ class ActionRoutesTest {
 
   @Test
   void actionsOfForeignPagesAreRefused() throws Exception {
+    WebOptions options = new WebOptions().setPort(0).setAddress("actions").setReading("open");
+    Site open = new Site(vertx, options).anonymous();
     for (String[] foreign :
         new String[][] {
           {"origin", "http://evil.example"},
           {"origin", "null"},
           {"origin", "http://127.0.0.1:1"},
           {"sec-fetch-site", "cross-site"},
-          {"sec-fetch-site", "same-site"},
-          {"x-forwarded-for", "203.0.113.9"},
-          {"x-forwarded-proto", "http"},
-          {"via", "1.1 proxy"},
-          {"forwarded", "for=203.0.113.9"}
+          {"sec-fetch-site", "same-site"}
         }) {
       Site.Answer answer =
-          site.post(
+          open.post(
               "/api/v1/leave", "{}", "content-type", "application/json", foreign[0], foreign[1]);
       assertProblem(403, answer.json().getString("detail"), answer);
     }
     assertTrue(peer.commands().isEmpty());
-  }
-
-  /** The origin is the only sign of a proxy that adds no header. */
-  @Test
-  void aRemoteBrowserBehindABareProxyIsNotTakenForLocal() throws Exception {
-    String[] headers = {"origin", "https://ops.example", "sec-fetch-site", "same-origin"};
-    assertProblem(
-        403,
-        "Actions are not allowed from the origin https://ops.example.",
-        site.asking("/api/v1/leave", "{}", headers).await(30, TimeUnit.SECONDS));
   }
 
   @Test
@@ -217,21 +203,23 @@ class ActionRoutesTest {
   }
 
   @Test
-  void aServerOnAllAddressesStillActsForLoopbackHostsOnly() throws Exception {
+  void aServerOnAllAddressesAnswersToAnyNameButNeedsTheToken() throws Exception {
     WebOptions open = new WebOptions().setPort(0).setHost("0.0.0.0").setAddress("actions");
     Site everywhere = new Site(vertx, open);
     assertEquals(200, everywhere.get("/api/v1/members", "host", "peer.example").status());
     Site.Answer rebound =
-        everywhere.post(
-            "/api/v1/leave",
-            "{}",
-            "content-type",
-            "application/json",
-            "host",
-            "evil.example",
-            "origin",
-            "http://evil.example");
-    assertProblem(403, "Actions require a loopback Host header, was evil.example.", rebound);
+        everywhere
+            .anonymous()
+            .post(
+                "/api/v1/leave",
+                "{}",
+                "content-type",
+                "application/json",
+                "host",
+                "evil.example",
+                "origin",
+                "http://evil.example");
+    assertEquals(401, rebound.status());
     assertEquals(200, everywhere.postJson("/api/v1/leave", "{}").status());
   }
 

@@ -2,7 +2,6 @@ package io.gossip.web;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import examples.DashboardLogin;
 import io.gossip.Slow;
@@ -137,14 +136,12 @@ class ApplicationLoginTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"off", "loopback"})
+  @ValueSource(strings = {"off", "token"})
   void optionsForAnOpenPortDoNotOpenAMount(String actions) throws Exception {
-    start(new WebOptions().setPort(0).setActions(actions));
+    start(new WebOptions().setPort(0).setReading("open").setActions(actions));
     assertThat(site.get("/unguarded/api/v1/members").status()).isEqualTo(403);
     assertThat(read("members")).contains("alive");
     assertThat(sendEvent("admin")).isEqualTo(actions.equals("off") ? 403 : 200);
-    assertThatThrownBy(() -> application.dashboard.mount(Router.router(application.vertx), "/open"))
-        .hasMessageContaining("web.actions must be token");
   }
 
   @Test

@@ -56,13 +56,14 @@ class AuditTest {
     site.get("/api/v1/members");
     site.post("/api/v1/nothing", "{}", "content-type", JSON);
     site.postJson("/api/v1/event", "{\"name\":\"deploy\",\"payload\":\"secret\"}");
-    line("user=local from=127.0.0.1 action=event about=deploy outcome=done status=200");
-    site.post("/api/v1/leave", "{}", "content-type", JSON, "origin", "https://evil.example");
-    line("user=- from=127.0.0.1 action=leave about=- outcome=refused status=403");
+    line("user=owner from=127.0.0.1 action=event about=deploy outcome=done status=200");
+    site.anonymous()
+        .post("/api/v1/leave", "{}", "content-type", JSON, "origin", "https://evil.example");
+    line("user=- from=127.0.0.1 action=leave about=- outcome=refused status=401");
     site.post("/api/leave", "{}", "content-type", JSON, "host", "evil.example");
     line("user=- from=127.0.0.1 action=leave about=- outcome=refused status=421");
-    site.postJson("/api/v1/force-leave", "{\"name\":\"b\"}");
-    line("user=local from=127.0.0.1 action=force-leave about=b outcome=refused status=401");
+    site.anonymous().postJson("/api/v1/force-leave", "{\"name\":\"b\"}");
+    line("user=- from=127.0.0.1 action=force-leave about=b outcome=refused status=401");
     site.post("/api/v1/force-leave", "{\"name\":\"b\"}", site.asOwner("content-type", JSON));
     line("user=owner from=127.0.0.1 action=force-leave about=b outcome=done status=200");
     assertTrue(lines.isEmpty(), lines.toString());
@@ -91,9 +92,9 @@ class AuditTest {
     bus.serve(addresses.leave(), body -> Future.failedFuture(FailureCode.NO_ANSWER.failure("")));
     Site site = site(new WebOptions().setAddress("other"));
     site.postJson("/api/v1/join", "{\"addresses\":[\"b:1\"]}");
-    line("user=local from=127.0.0.1 action=join about=b:1 outcome=failed status=200");
+    line("user=owner from=127.0.0.1 action=join about=b:1 outcome=failed status=200");
     site.postJson("/api/v1/leave", "{}");
-    line("user=local from=127.0.0.1 action=leave about=- outcome=unknown status=504");
+    line("user=owner from=127.0.0.1 action=leave about=- outcome=unknown status=504");
   }
 
   @Test
@@ -116,7 +117,7 @@ class AuditTest {
     Site site = site(new WebOptions());
     for (String path : List.of("/api/v1//leave", "/api/v1/%6ceave", "/x/../api/v1/leave")) {
       assertEquals(200, site.postJson(path, "{}").status());
-      line("user=local from=127.0.0.1 action=leave about=- outcome=done status=200");
+      line("user=owner from=127.0.0.1 action=leave about=- outcome=done status=200");
     }
   }
 
@@ -161,7 +162,7 @@ class AuditTest {
     Site site = site(new WebOptions());
     site.postJson("/api/v1/event", "{\"name\":\"x\\nuser=ada \\\" outcome=done\\u2028\"}");
     line(
-        "user=local from=127.0.0.1 action=event about=\"x?user=ada ? outcome=done?\""
+        "user=owner from=127.0.0.1 action=event about=\"x?user=ada ? outcome=done?\""
             + " outcome=done status=200");
   }
 }

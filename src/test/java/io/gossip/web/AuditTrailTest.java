@@ -80,7 +80,8 @@ class AuditTrailTest {
         MemberEventType.LEAVE, FakePeer.member("b", 2, MemberState.LEFT, 0), "as owner said");
     site.heard(1);
     site.post("/api/v1/keys/install", "{\"key\":\"" + KEY + "\"}", owner);
-    site.post("/api/v1/leave", "{}", "content-type", JSON, "origin", "https://evil.example");
+    site.anonymous()
+        .post("/api/v1/leave", "{}", "content-type", JSON, "origin", "https://evil.example");
     List<String> all =
         List.of(
             "owner force-leave b done",
@@ -104,7 +105,7 @@ class AuditTrailTest {
     Set<String> missing = new TreeSet<>();
     for (Route route : site.routes()) {
       String path = String.valueOf(route.getPath());
-      if (path.startsWith("/api/v1/") && route.methods().contains(HttpMethod.POST)) {
+      if (path.matches("/api/v1/.+") && route.methods().contains(HttpMethod.POST)) {
         String action = path.substring("/api/v1/".length());
         for (String operation : List.of("list", "install", "use", "remove")) {
           missing.add(action.replace(":op", operation));
@@ -128,7 +129,7 @@ class AuditTrailTest {
   void withoutAStoreTheLatestEntriesAreServed() throws Exception {
     Site site = new Site(vertx, options());
     site.postJson("/api/v1/tags", "{\"tags\":{\"role\":\"secret\"}}");
-    assertEquals(List.of("local tags - done"), told(site.get("/api/v1/audit")));
+    assertEquals(List.of("owner tags - done"), told(site.get("/api/v1/audit")));
     site.postJson("/api/v1/login", "{}");
     String metrics = site.get("/metrics").body();
     assertTrue(metrics.contains("\ngossip_actions_total{outcome=\"done\"} 1.0\n"), metrics);
@@ -141,7 +142,8 @@ class AuditTrailTest {
     Path users = folder.resolve("users");
     String hash = PasswordHash.of("secret", 10_000);
     Files.write(users, List.of("ope:" + hash + ":operator", "rea:" + hash + ":reader"));
-    Site site = new Site(vertx, options().setActions("on").setUsers(users.toString()));
+    Site site =
+        new Site(vertx, options().setReading("open").setActions("on").setUsers(users.toString()));
     assertEquals(200, site.get("/api/v1/members").status(), "all may look");
     assertProblem(401, "Actions require a login.", site.get("/api/v1/audit"));
     assertProblem(

@@ -39,9 +39,10 @@ class ClusterPageIT extends InTheBrowser {
   void showsAHealthyClusterAHandoverAndALostQuorum() throws Exception {
     cluster.start();
     HostApplication application = new HostApplication(cluster.agent);
-    application.start(new WebOptions(), HttpVersion.HTTP_1_1, router -> {});
+    Site site = application.start(new WebOptions(), HttpVersion.HTTP_1_1, router -> {});
     try (Dashboard dashboard =
-        new Dashboard(chromium, "http://127.0.0.1:" + application.port() + "/gossip")) {
+        new Dashboard(chromium, "http://127.0.0.1:" + application.port() + "/gossip")
+            .keeps(site.token())) {
       dashboard.at("");
       assertThat(dashboard.find(".raft-summary dt"))
           .hasText(new String[] {"Raft leader", "Failure tolerance", "Map data"});
@@ -72,7 +73,7 @@ class ClusterPageIT extends InTheBrowser {
         within(
             60,
             Vertx.builder().withClusterManager(new GossipClusterManager(options)).buildClustered());
-    try (Dashboard dashboard = new Dashboard(chromium, Site.on(node, "gossip").verticle.url())) {
+    try (Dashboard dashboard = new Dashboard(chromium, Site.on(node, "gossip"))) {
       within(60, node.sharedData().getCounter("orders").compose(Counter::incrementAndGet));
       within(
           60,
@@ -192,8 +193,7 @@ class ClusterPageIT extends InTheBrowser {
     try {
       Gossip gossip = within(60, Gossip.start(member, config));
       within(60, gossip.sharedData().getLock("billing"));
-      try (Dashboard dashboard =
-          new Dashboard(chromium, Site.on(member, "gossip").verticle.url())) {
+      try (Dashboard dashboard = new Dashboard(chromium, Site.on(member, "gossip"))) {
         dashboard.at("?page=cluster");
         assertThat(dashboard.find(".is-locks tbody tr", "billing")).isVisible();
         assertThat(dashboard.find(".is-replicas tbody tr")).hasCount(1);

@@ -36,8 +36,10 @@ final class Dashboard implements AutoCloseable {
   private final List<String> complaints = new ArrayList<>();
   private final List<String> strangers = new ArrayList<>();
 
+  /** The browser has the token that the site's client has. */
   Dashboard(SystemChromium chromium, Site site) {
     this(chromium, site.verticle.url(), site.verticle.ownerUrl());
+    keeps(site.token());
   }
 
   /** At an address of its own, whose certificate nobody knows. */
@@ -60,7 +62,7 @@ final class Dashboard implements AutoCloseable {
                     .setIgnoreHTTPSErrors(url.startsWith("https")));
     page = context.newPage();
     page.route(
-        asked -> !asked.startsWith(url + "/"),
+        asked -> !asked.startsWith(url + "/") && !asked.startsWith("file:"),
         route -> {
           strangers.add(route.request().url());
           route.abort();
@@ -72,6 +74,18 @@ final class Dashboard implements AutoCloseable {
           }
         });
     page.onPageError(complaints::add);
+  }
+
+  /** Gives the browser a token, as an earlier visit would have. */
+  Dashboard keeps(String token) {
+    keep(context, token);
+    return this;
+  }
+
+  static void keep(BrowserContext context, String token) {
+    context.addInitScript(
+        "if (location.host && !localStorage['gossip-token']) localStorage['gossip-token'] = '%s'"
+            .formatted(token));
   }
 
   /** Fails on whatever hinders people with assistive technology, as axe finds it. */
@@ -133,9 +147,14 @@ final class Dashboard implements AutoCloseable {
     return open(ownerUrl);
   }
 
+  /** The file that the prompt's command prints, in a container or not. */
+  Path tokenFile() {
+    return Path.of(find("form .command").textContent().replaceFirst("^(\\w+ exec .+ )?cat ", ""));
+  }
+
   /** Answers the prompt with the content of the file that it names. */
   void entersOwnerToken() throws IOException {
-    Path file = Path.of(find("form .command").textContent().substring("cat ".length()));
+    Path file = tokenFile();
     find("#field-token").fill(Files.readString(file).strip());
     page.keyboard().press("Enter");
   }

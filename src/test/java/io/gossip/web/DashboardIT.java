@@ -296,7 +296,7 @@ class DashboardIT {
     shot("reconnecting-light");
     FakePeer next = new FakePeer(vertx, "page", "r2");
     next.with(FakePeer.member("api-1", 1, MemberState.ALIVE, 1));
-    site = new Site(vertx, new WebOptions().setPort(port).setAddress("page"));
+    site = new Site(vertx, new WebOptions().setPort(port).setAddress("page").setReading("open"));
     assertThat(rows()).hasCount(1);
     assertThat(page.locator(".link-button")).containsText("live");
     showEvents();
@@ -317,6 +317,7 @@ class DashboardIT {
                     .setColorScheme(scheme)
                     .setReducedMotion(ReducedMotion.REDUCE)
                     .setLocale("en-GB"));
+    Dashboard.keep(context, site.token());
     page = context.newPage();
     page.onConsoleMessage(
         message -> {

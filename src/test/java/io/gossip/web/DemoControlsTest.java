@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Owner;
 import io.gossip.cli.agent.AgentSettings;
 import io.gossip.cli.agent.LocalPeer;
 import io.gossip.cli.demo.DemoCluster;
+import io.gossip.cli.demo.DemoPage;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.storage.StorageOptions;
@@ -51,10 +53,14 @@ class DemoControlsTest {
                 Map.of()));
     await(agent.start());
     int port = URI.create(agent.dashboard().orElseThrow()).getPort();
+    String token =
+        Owner.authorization("http://127.0.0.1:" + port + "/api/").substring("Bearer ".length());
     for (Site site :
-        List.of(new Site(vertx, "", port, new HttpClientOptions()), Site.on(vertx, "gossip"))) {
+        List.of(
+            new Site(vertx, "", port, new HttpClientOptions()).withToken(token),
+            Site.on(vertx, "gossip"))) {
       assertEquals(200, site.get("/api/v1/members").status());
-      assertFalse(site.get("/").body().contains("gossip-demo"));
+      assertFalse(site.get("/").body().contains("name=\"gossip-"));
       assertEquals(404, site.get(DEMO).status());
       for (String action : ACTIONS) {
         assertEquals(404, site.postJson(DEMO + "/" + action, WEB_1).status(), action);
@@ -66,16 +72,18 @@ class DemoControlsTest {
   void theyHaveTheGuardsOfOtherActionsAndOutlastTheLastPeer(@TempDir Path folder) throws Exception {
     DemoCluster cluster = new DemoCluster(vertx, folder, false);
     try {
-      Site site = Site.on(vertx, "gossip");
+      Site site = demo("127.0.0.1", cluster);
+      Site stranger = site.anonymous();
       cluster.startPeer();
       assertRefused(site, "add", "{}", "the demo is starting");
       cluster.startApplication();
       for (String action : ACTIONS) {
         String path = DEMO + "/" + action;
         assertEquals(
-            403, await(site.asking(path, WEB_1, "origin", "http://other.example")).status());
-        assertEquals(403, await(site.asking(path, WEB_1, "sec-fetch-site", "cross-site")).status());
-        assertEquals(403, await(site.asking(path, WEB_1, "x-forwarded-for", "192.0.2.1")).status());
+            403, await(stranger.asking(path, WEB_1, "origin", "http://other.example")).status());
+        assertEquals(
+            403, await(stranger.asking(path, WEB_1, "sec-fetch-site", "cross-site")).status());
+        assertEquals(401, stranger.postJson(path, WEB_1).status());
         assertEquals(421, await(site.asking(path, WEB_1, "host", "other.example")).status());
         assertEquals(415, site.post(path, WEB_1, "content-type", "text/plain").status());
         assertEquals(405, site.get(path).status());
@@ -97,6 +105,20 @@ class DemoControlsTest {
     } finally {
       await(cluster.stop());
     }
+  }
+
+  @Test
+  void onlyADemoOnLoopbackPutsTheTokenIntoItsPage() throws Exception {
+    Site local = demo("127.0.0.1", null);
+    assertTrue(local.anonymous().get("/").body().contains(local.token()));
+    Site shared = demo("0.0.0.0", null);
+    assertFalse(shared.anonymous().get("/").body().contains(shared.token()));
+    assertTrue(shared.anonymous().get("/api/v1/session").json().getBoolean("mayRead"));
+  }
+
+  private Site demo(String host, DemoCluster cluster) throws Exception {
+    Site site = new Site(vertx, DemoPage.verticle(vertx, new HostAndPort(host, 0), cluster));
+    return site.withToken(site.verticle.ownerUrl().replaceFirst(".*=", ""));
   }
 
   private static void assertRefused(Site site, String action, String body, String detail)

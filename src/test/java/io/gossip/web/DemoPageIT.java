@@ -63,6 +63,8 @@ class DemoPageIT extends InTheBrowser {
     RequestOptions request =
         RequestOptions.create()
             .setHeader("content-type", "application/json")
+            .setHeader(
+                "x-gossip-token", page.find("meta[name=gossip-token]").getAttribute("content"))
             .setData(JsonObject.of("service", "carts", "key", key).encode());
     return new JsonObject(
         page.page.request().post(demo.url() + "/api/v1/services/locate", request).text());
@@ -105,7 +107,7 @@ class DemoPageIT extends InTheBrowser {
       page.shots("demo-evidence");
 
       assertThat(page.at("?page=history").find("main"))
-          .containsText(Pattern.compile("A local user crashed the peer .?" + victim));
+          .containsText(Pattern.compile("The owner of this peer crashed the peer .?" + victim));
 
       // Nothing else on this page asks what the viewer may do.
       page.at("?page=charts").find("button", "Restart").click();

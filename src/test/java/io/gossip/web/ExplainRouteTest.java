@@ -124,10 +124,10 @@ class ExplainRouteTest {
             : Site.on(vertx, "explain");
     int port = mounted ? application.port() : site.verticle.actualPort();
     String path = mounted ? "/gossip" + PATH : PATH;
-    try (Socket tooLarge = announce(port, path, ExplainRoute.MAX_BYTES + 1)) {
+    try (Socket tooLarge = announce(site, port, path, ExplainRoute.MAX_BYTES + 1)) {
       assertEquals("HTTP/1.1 413", status(tooLarge));
     }
-    try (Socket stalled = announce(port, path, 10)) {
+    try (Socket stalled = announce(site, port, path, 10)) {
       assertEquals("HTTP/1.1 100", status(stalled));
       Site.Answer refused = site.postJson(path, released());
       assertEquals(429, refused.status());
@@ -148,7 +148,7 @@ class ExplainRouteTest {
   }
 
   /** Sends the headers of an upload without its body. */
-  private static Socket announce(int port, String path, int length) throws IOException {
+  private static Socket announce(Site site, int port, String path, int length) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setSoTimeout(30_000);
     String head =
@@ -156,6 +156,7 @@ class ExplainRouteTest {
             "\r\n",
             "POST " + path + " HTTP/1.1",
             "Host: localhost",
+            "Authorization: Bearer " + site.token(),
             "Content-Type: " + JSON,
             "Expect: 100-continue",
             "Content-Length: " + length);

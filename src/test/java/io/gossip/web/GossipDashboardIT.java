@@ -68,11 +68,7 @@ class GossipDashboardIT extends InTheBrowser {
                 .setCertPath(tls.certificate().toString())
                 .setKeyPath(tls.key().toString()));
     application.start(
-        new WebOptions()
-            .setHost("0.0.0.0")
-            .setActions("on")
-            .setReading("login")
-            .setUsers(users.toString()),
+        new WebOptions().setActions("on").setReading("login").setUsers(users.toString()),
         HttpVersion.HTTP_2,
         application::commonHandlers);
     try (Dashboard browser =

@@ -70,11 +70,7 @@ class GossipDashboardTest {
     Path users =
         Files.writeString(
             folder.resolve("users"), "ada:" + PasswordHash.of("secret", 10_000) + ":operator\n");
-    return new WebOptions()
-        .setHost("0.0.0.0")
-        .setActions("on")
-        .setReading("login")
-        .setUsers(users.toString());
+    return new WebOptions().setActions("on").setReading("login").setUsers(users.toString());
   }
 
   private static int post(Site site, String action, String body, String... headers)
@@ -139,11 +135,11 @@ class GossipDashboardTest {
             new WebOptions(), version, handlers ? application::commonHandlers : router -> {});
     String owner = "Bearer " + application.dashboard().ownerToken().orElseThrow();
     assertEquals(200, post(site, "leave", "", "origin", "http://127.0.0.1:" + application.port()));
-    assertEquals(403, post(site, "leave", "{}", "origin", "https://other.example"));
+    assertEquals(401, post(site.anonymous(), "leave", "{}", "origin", "https://other.example"));
     assertEquals(415, site.post(API + "leave", "{}").status());
     assertEquals(413, post(site, "tags", " ".repeat(65_537)));
     assertEquals(413, post(site, "state/set", " ".repeat(1_000_000)));
-    assertEquals(401, post(site, "force-leave", "{\"name\":\"b\"}"));
+    assertEquals(401, post(site.anonymous(), "force-leave", "{\"name\":\"b\"}"));
     assertEquals(200, post(site, "force-leave", "{\"name\":\"b\"}", "authorization", owner));
     assertEquals(List.of("leave", "force-leave"), peer.commands());
     assertEquals(400, site.get(API + "members/%ff").status());
@@ -151,7 +147,7 @@ class GossipDashboardTest {
     assertEquals("POST", site.get(API + "leave").headers().get("allow"));
     JsonArray audit = site.get(API + "audit").json().getJsonArray("entries");
     assertEquals(
-        List.of(200, 403, 415, 413, 413, 401, 200),
+        List.of(200, 401, 415, 413, 413, 401, 200),
         audit.stream().map(entry -> ((JsonObject) entry).getInteger("status")).toList());
     assertEquals("b", audit.getJsonObject(6).getString("about"));
   }
@@ -178,35 +174,30 @@ class GossipDashboardTest {
   }
 
   @Test
-  void servesOnlyDirectLocalClientsByDefault() throws Exception {
-    start(router -> router.allowForward(AllowForwardHeaders.ALL));
+  void neitherTheClientsAddressNorTheHostGrantsOrDeniesAccess() throws Exception {
+    Site site = start(router -> router.allowForward(AllowForwardHeaders.ALL));
     String get = "GET " + API + "members HTTP/1.1";
-    assertEquals(200, raw(get, "Host: localhost"));
-    assertEquals(403, raw(get, "Host: localhost", "X-Forwarded-For: 192.0.2.7"));
-    assertEquals(403, raw(get, "Host: localhost", "X-Forwarded-Proto: http"));
-    assertEquals(403, raw("GET /gossip/ HTTP/1.0", "Host: localhost", "Connection: close"));
-    assertEquals(421, raw(get, "Host: other.example"));
+    String owner = "Authorization: Bearer " + site.token();
+    assertEquals(401, raw(get, "Host: localhost"));
+    assertEquals(200, raw(get, "Host: shop.example", "X-Forwarded-For: 192.0.2.7", owner));
   }
 
   @Test
   void aForwardedHostDoesNotReplaceTheHostHeader() throws Exception {
     application.start(
-        new WebOptions().setHost("0.0.0.0").setAllowedHosts(List.of("localhost")),
+        new WebOptions().setAllowedHosts(List.of("localhost")),
         HTTP_1_1,
         router -> router.allowForward(AllowForwardHeaders.ALL));
     String get = "GET " + API + "members HTTP/1.1";
     assertEquals(421, raw(get, "Host: other.example", "X-Forwarded-Host: localhost"));
   }
 
-  /** A domain socket gives the client a non-loopback address without using the network. */
+  /** Such a connection has neither an address nor a port. */
   @ParameterizedTest
-  @CsvSource({"127.0.0.1,members,403", "0.0.0.0,members,200", "0.0.0.0,audit,403"})
-  void hostDecidesWhetherOtherClientsMayRead(String host, String resource, int status)
-      throws Exception {
+  @CsvSource({"members,401", "session,200"})
+  void answersOnADomainSocket(String resource, int status) throws Exception {
     Router router = Router.router(vertx);
-    GossipDashboard.create(vertx, new WebOptions().setHost(host))
-        .await(30, SECONDS)
-        .mount(router, "/gossip");
+    GossipDashboard.create(vertx, new WebOptions()).await(30, SECONDS).mount(router, "/gossip");
     SocketAddress socket = SocketAddress.domainSocketAddress(folder.resolve("s").toString());
     vertx.createHttpServer().requestHandler(router).listen(socket).await(30, SECONDS);
     HttpClientAgent client = vertx.createHttpClient();
@@ -324,7 +315,7 @@ class GossipDashboardTest {
             "force-leave", "--web", "http://127.0.0.1:" + application.port() + "/gossip", "b");
     assertEquals(0, result.exit(), result.err());
     assertEquals(List.of("force-leave"), peer.commands());
-    Path token = Path.of(site.get(API + "session").json().getString("tokenFile"));
+    Path token = Path.of(site.anonymous().get(API + "session").json().getString("tokenFile"));
     assertTrue(Files.exists(token));
     site.close();
     assertFalse(Files.exists(token));
@@ -351,7 +342,7 @@ class GossipDashboardTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"tlsClientAuthorities,ca.pem", "host,192.0.2.7", "actions,on"})
+  @CsvSource({"tlsClientAuthorities,ca.pem", "actions,on"})
   void rejectsOptionsItCannotEnforce(String option, String value) {
     Future<?> created = GossipDashboard.create(vertx, new WebOptions(JsonObject.of(option, value)));
     String message =

@@ -56,7 +56,7 @@ class GuardsTest {
   private Site withPeople() throws Exception {
     Path users = folder.resolve("users");
     Files.write(users, List.of("ada:" + PasswordHash.of("right", 10_000), line("bob")));
-    return site(new WebOptions().setActions("on").setUsers(users.toString()));
+    return site(new WebOptions().setReading("open").setActions("on").setUsers(users.toString()));
   }
 
   private static String line(String name) {
@@ -122,7 +122,7 @@ class GuardsTest {
 
   @Test
   void anotherLocalUserCanReadNeitherTheKeysNorTheOwnerToken() throws Exception {
-    Site site = site(new WebOptions());
+    Site site = site(new WebOptions()).anonymous();
     Site.Answer refused = site.get("/api/v1/keys");
     assertEquals(401, refused.status());
     Path token = Path.of(site.get("/api/v1/session").json().getString("tokenFile"));

@@ -43,14 +43,16 @@ final class HostApplication {
   Site start(WebOptions options, HttpVersion version, Consumer<Router> before) throws Exception {
     Supplier<Deployable> instance = () -> context -> listen(options, before);
     String id = vertx.deployVerticle(instance, deployment).await(30, SECONDS);
+    String token = Site.hasUsers(options) ? "" : dashboard().ownerToken().orElseThrow();
     return new Site(
-        vertx,
-        id,
-        port,
-        new HttpClientOptions()
-            .setProtocolVersion(version)
-            .setHttp2ClearTextUpgrade(false)
-            .setKeepAlive(version == HttpVersion.HTTP_2));
+            vertx,
+            id,
+            port,
+            new HttpClientOptions()
+                .setProtocolVersion(version)
+                .setHttp2ClearTextUpgrade(false)
+                .setKeepAlive(version == HttpVersion.HTTP_2))
+        .withToken(token);
   }
 
   int port() {

@@ -70,6 +70,7 @@ class LivePeersIT {
   /** Of a member that is not the asked one, and as that one tells it. */
   private static void assertLinesOnTheMap(Page page, Site site) throws Exception {
     JsonObject told = site.get("/api/v1/members/store-1/watches").json();
+    Dashboard.keep(page.context(), site.token());
     page.navigate(site.verticle.url() + "/?view=map");
     page.locator("li[data-member='store-1']").hover();
     assertThat(page.locator(".ties .tie.is-watched")).hasCount(2);
@@ -77,6 +78,7 @@ class LivePeersIT {
     for (Object name : told.getJsonArray("watches")) {
       assertThat(page.locator(".ties .tie.is-watches[data-to='" + name + "']")).hasCount(1);
     }
+    Dashboard.keep(page.context(), site.token());
     page.navigate(site.verticle.url() + "/?page=members");
   }
 
@@ -97,6 +99,7 @@ class LivePeersIT {
             .newContext(
                 new Browser.NewContextOptions().setViewportSize(1280, 860).setLocale("en-GB"))
             .newPage();
+    Dashboard.keep(page.context(), site.token());
     page.navigate(site.verticle.url() + "/?page=members");
     return page;
   }

@@ -338,11 +338,11 @@ class LoginTest {
 
   @Test
   void withoutTheOptionThereIsNoLogin() throws Exception {
-    Site loopback = Site.on(vertx, "login");
+    Site noUsers = Site.on(vertx, "login");
     assertProblem(
         409,
-        "password login is not enabled: the option actions is loopback",
-        loopback.postJson("/api/v1/login", RIGHT));
+        "password login is not enabled: the option users is not set",
+        noUsers.postJson("/api/v1/login", RIGHT));
   }
 
   private void assertRefused(String message, Path users) {
@@ -357,6 +357,7 @@ class LoginTest {
         .setPort(0)
         .setAddress("login")
         .setActions("on")
+        .setReading("open")
         .setUsers(file.toString());
   }
 

@@ -44,9 +44,7 @@ class ManualAddressesIT {
   @BeforeEach
   void mount() {
     Router router = Router.router(vertx);
-    GossipDashboard.create(vertx, new WebOptions().setActions("token"))
-        .await()
-        .mount(router, "/gossip");
+    GossipDashboard.create(vertx, new WebOptions()).await().mount(router, "/gossip");
     int port =
         vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();
     docs = URI.create("http://127.0.0.1:" + port + "/gossip/docs/");

@@ -203,6 +203,7 @@ class NamesAndLocalesIT extends NineOnThePage {
   void numbersAndTimesIgnoreTheBrowsersLocale() {
     peer.happens(MemberEventType.UPDATE, peer.known("api-5"), "");
     try (Page page = chromium.browser().newPage(new Browser.NewPageOptions().setLocale("ar-EG"))) {
+      Dashboard.keep(page.context(), site.token());
       page.navigate(site.verticle.url() + "/?page=history");
       assertThat(page.locator("h1")).hasText("9 members");
       assertThat(page.locator(".history .when").last())

@@ -151,25 +151,23 @@ class NginxIT extends InTheBrowser {
 
   /** With only proxy_pass, every client appears to the peer to be local. */
   @Test
-  void actionsAndKeysAreRefusedBehindABareProxy() throws Exception {
+  void readingAndActionsAreRefusedBehindABareProxy() throws Exception {
     Site site = site(new WebOptions());
     String bare = "server { listen PORT; location / { proxy_pass " + site.verticle.url() + "; } }";
     try (Nginx nginx = new Nginx(folder, bare)) {
-      String refused =
-          "This request appears to come through a proxy. Behind a proxy, set actions to token.";
-      assertEquals(refused, detail(nginx, "keys", null));
-      assertEquals(refused, detail(nginx, "tags", "{\"tags\":{\"by\":\"stranger\"}}"));
-      assertEquals(refused, detail(nginx, "audit", null));
+      for (String path : List.of("members", "keys", "audit")) {
+        assertTrue(detail(nginx, path, null).startsWith("This requires the owner token"), path);
+      }
+      assertTrue(detail(nginx, "leave", "{}").startsWith("This requires the owner token"));
       assertEquals(List.of(), peer.commands());
     }
   }
 
   /** These settings are the default since nginx 1.29.7. */
   @Test
-  void aMountedDashboardAdmitsOnlyTheOwnerBehindAnUnrecognizableProxy() throws Exception {
+  void aMountedDashboardAdmitsOnlyTheOwnerBehindAProxyWithoutHeaders() throws Exception {
     HostApplication application = new HostApplication(vertx);
-    application.start(
-        new WebOptions().setActions("token"), HttpVersion.HTTP_1_1, application::commonHandlers);
+    application.start(new WebOptions(), HttpVersion.HTTP_1_1, application::commonHandlers);
     String server =
         "server { listen PORT; proxy_http_version 1.1; proxy_set_header Connection '';"
             + (" location / { proxy_pass http://127.0.0.1:" + application.port() + "; } }");
@@ -195,7 +193,7 @@ class NginxIT extends InTheBrowser {
 
   @Test
   void aStrippedPrefixNeedsNoSlashAndAnActionAsksForTheToken() throws Exception {
-    Site site = site(new WebOptions().setActions("token"));
+    Site site = site(new WebOptions().setReading("open"));
     String server =
         "server { listen PORT; location /ingress { rewrite ^/ingress(/|$)(.*) /$2 break;"
             + (" proxy_pass " + site.verticle.url() + "; } }");
@@ -221,7 +219,7 @@ class NginxIT extends InTheBrowser {
     Site site = site(new WebOptions());
     try (Nginx inner = stripping("gossip", site.verticle.url(), prefixHeaders);
         Nginx outer = stripping("ops", url(inner), "");
-        Dashboard look = new Dashboard(chromium, url(outer))) {
+        Dashboard look = new Dashboard(chromium, url(outer)).keeps(site.token())) {
       for (String page : List.of("ops/gossip/", "ops/gossip/index.html")) {
         assertThat(look.at(page + "?page=members").find("tr.row")).hasCount(2);
       }
@@ -238,10 +236,7 @@ class NginxIT extends InTheBrowser {
   void theOwnersLinkOpensAMountedDashboardBehindTwoProxies(String target, String page)
       throws Exception {
     HostApplication application = new HostApplication(vertx);
-    application.start(
-        new WebOptions().setHost("0.0.0.0").setActions("token"),
-        HttpVersion.HTTP_1_1,
-        application::commonHandlers);
+    application.start(new WebOptions(), HttpVersion.HTTP_1_1, application::commonHandlers);
     try (Nginx inner = stripping("app", "http://127.0.0.1:" + application.port() + target, "/app");
         Nginx outer = stripping("ops", url(inner), "/ops");
         Dashboard look = new Dashboard(chromium, url(outer))) {
@@ -312,7 +307,7 @@ class NginxIT extends InTheBrowser {
     }
     HttpResponse<String> answer =
         HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
-    assertEquals(403, answer.statusCode(), answer.body());
+    assertEquals(401, answer.statusCode(), answer.body());
     return new JsonObject(answer.body()).getString("detail");
   }
 }

@@ -91,7 +91,8 @@ class OpenApiTest {
     for (Route route : site.routes()) {
       String path = route.getPath();
       for (String prefix : prefixes) {
-        if (path != null && path.startsWith(prefix)) {
+        // The guard of reading covers all paths below the API's root.
+        if (path != null && path.startsWith(prefix) && !path.matches("/api(/v1)?/")) {
           assertFalse(route.methods() == null, path + " takes any method");
           for (HttpMethod method : route.methods()) {
             if (method.equals(HttpMethod.HEAD)

@@ -37,7 +37,9 @@ class OwnerRoutesTest {
   @BeforeEach
   void open() throws Exception {
     peer = new FakePeer(vertx, "owner", "r");
-    site = Site.on(vertx, "owner");
+    site =
+        new Site(vertx, new WebOptions().setPort(0).setAddress("owner").setReading("open"))
+            .anonymous();
   }
 
   @AfterEach
@@ -67,7 +69,6 @@ class OwnerRoutesTest {
       }
     }
     assertEquals(List.of(), peer.commands());
-    assertEquals(200, site.postJson("/api/v1/leave", "{}").status());
   }
 
   @Test
@@ -88,14 +89,11 @@ class OwnerRoutesTest {
 
   @Test
   void theTokenDoesNotBypassTheOtherRules() throws Exception {
-    assertEquals(
-        403, site.get("/api/v1/keys", site.asOwner("x-forwarded-for", "203.0.113.9")).status());
-    assertEquals(
-        403, site.get("/api/v1/keys", site.asOwner("origin", "http://evil.example")).status());
+    assertEquals(421, site.get("/api/v1/keys", site.asOwner("host", "other.example")).status());
     WebOptions off = new WebOptions().setPort(0).setAddress("owner").setActions("off");
     Site readOnly = new Site(vertx, off);
-    assertEquals(403, readOnly.get("/api/v1/keys", site.asOwner()).status());
-    assertEquals(readOnly.verticle.url(), readOnly.verticle.ownerUrl());
+    assertEquals(403, readOnly.get("/api/v1/keys").status());
+    assertEquals(401, readOnly.get("/api/v1/members", site.asOwner()).status());
   }
 
   @Test
@@ -156,8 +154,7 @@ class OwnerRoutesTest {
   void thePageLearnsWhetherItsUserIsTheOwner() throws Exception {
     JsonObject anybody = site.get("/api/v1/session").json();
     Schemas.assertValid("session", anybody);
-    assertEquals(true, anybody.getBoolean("allowed"));
-    assertEquals(false, anybody.getBoolean("owner"));
+    assertEquals(false, anybody.getBoolean("allowed"));
     assertTrue(Files.exists(Path.of(anybody.getString("tokenFile"))));
     JsonObject owner = site.get("/api/v1/session", site.asOwner()).json();
     Schemas.assertValid("session", owner);

@@ -188,7 +188,7 @@ class PagesIT extends NineOnThePage {
         .hasCount(1);
     assertThat(look.find(".history .event", "api-5 came back")).hasCount(1);
     assertThat(look.find(".history .event[data-kind=action]"))
-        .containsText("A local user changed the tags of this peer.");
+        .containsText("The owner of this peer changed the tags of this peer.");
     assertThat(look.find(".history .event[data-kind=no-action]"))
         .containsText(
             "A client at 127.0.0.1 tried to make this peer leave the cluster, but was refused (2 times).");

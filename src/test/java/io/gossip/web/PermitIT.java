@@ -57,7 +57,7 @@ class PermitIT extends InTheBrowser {
 
   @Test
   void aPrivatePortAsksForTheOwnerTokenAndIsThenLive() throws Exception {
-    Site site = new Site(vertx, options().setActions("token").setReading("token"));
+    Site site = new Site(vertx, options());
     try (Dashboard look = new Dashboard(chromium, site.verticle.url())) {
       look.expects("status of 401").at("");
       assertThat(look.find(".entrance h2")).hasText("Owner token required");
@@ -72,7 +72,8 @@ class PermitIT extends InTheBrowser {
   void whoeverLogsInMayAct() throws Exception {
     Path users = folder.resolve("users");
     Files.writeString(users, "ada:" + PasswordHash.of("lovelace", 10_000));
-    try (Dashboard look = look(options().setActions("on").setUsers(users.toString()))) {
+    try (Dashboard look =
+        look(options().setReading("open").setActions("on").setUsers(users.toString()))) {
       look.expects("status of 401");
       look.find(".actions-button").click();
       assertThat(look.find(".permit")).hasText("Actions require a login. Log in");
@@ -199,17 +200,17 @@ class PermitIT extends InTheBrowser {
   @Test
   void whoeverRunsThePeerProvesItOnce() throws Exception {
     peer.answers("keys", coverage(3, null, null));
-    Site site = new Site(vertx, options()).following();
+    Site site = new Site(vertx, options().setReading("open")).following().anonymous();
     try (Dashboard look = new Dashboard(chromium, site).at("")) {
       look.find(".actions-button").click();
       look.find(".actions .do", "Rotate the cluster key").click();
-      String command = look.find("dialog .command").textContent();
+      Path file = look.tokenFile();
       look.find("#field-token").fill("x".repeat(43));
       look.page.keyboard().press("Enter");
       assertThat(look.find("dialog .wrong")).containsText("Invalid token.");
       look.isAccessible();
       look.shotsOfWindow("unlock");
-      String token = Files.readString(Path.of(command.substring("cat ".length())));
+      String token = Files.readString(file);
       look.find("#field-token").fill(token.strip());
       look.page.keyboard().press("Enter");
       assertThat(look.find(".held")).containsText("installed on 3 of 3 members");
@@ -223,7 +224,7 @@ class PermitIT extends InTheBrowser {
   @Test
   void theLinkOfTheStartProvesItAndLeavesTheAddress() throws Exception {
     peer.answers("keys", coverage(3, null, null));
-    Site site = new Site(vertx, options()).following();
+    Site site = new Site(vertx, options()).following().anonymous();
     try (Dashboard look = new Dashboard(chromium, site).asOwner()) {
       look.find(".actions-button").click();
       look.find(".actions .do", "Rotate the cluster key").click();

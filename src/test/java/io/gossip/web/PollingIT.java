@@ -50,7 +50,7 @@ class PollingIT extends NineOnThePage {
     peer.stop();
     peer = new FakePeer(vertx, "nine", "r2");
     peer.with(FakePeer.member("next-1", 1, MemberState.ALIVE, 0));
-    site = new Site(vertx, new WebOptions().setPort(port).setAddress("nine"));
+    site = new Site(vertx, new WebOptions().setPort(port).setAddress("nine").setReading("open"));
     look.page.waitForCondition(() -> streams.stream().anyMatch(PollingIT::isForTheSuccessor));
     assertFalse(polls.stream().anyMatch(PollingIT::isForTheSuccessor));
   }

@@ -56,7 +56,8 @@ final class RestPage {
       in OpenAPI 3.1 format at `GET /api/v1/openapi.json`. Every path under `/api/v1/` is also available under `/api/`.
 
       ----
-      $ curl -s http://127.0.0.1:8080/api/v1/members
+      $ TOKEN=$(cat "$(curl -s http://127.0.0.1:8080/api/v1/session | grep -o '"tokenFile":"[^"]*' | cut -d'"' -f4)")
+      $ curl -s -H "Authorization: Bearer $TOKEN" http://127.0.0.1:8080/api/v1/members
       $ curl -s -H "Authorization: Bearer $TOKEN" -H 'content-type: application/json' -d '{"addresses":["10.0.0.7"]}' http://127.0.0.1:8080/api/v1/join
       ----
 

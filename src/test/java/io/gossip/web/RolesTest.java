@@ -287,9 +287,6 @@ class RolesTest {
   @Test
   void conflictingOptionsAreNamedAtTheStart() {
     assertRefused(
-        "actions must be token, on or off when reading is login, was loopback",
-        options().setActions("loopback"));
-    assertRefused(
         "userHeader requires trustedProxies; otherwise any client could send that header",
         options().setUserHeader("X-User"));
     assertRefused(

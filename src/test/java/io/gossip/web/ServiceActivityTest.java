@@ -298,7 +298,12 @@ class ServiceActivityTest {
     Site site =
         new Site(
             peers.vertx(),
-            new WebOptions().setPort(0).setAddress("a").setActions("on").setUsers(users.toString()),
+            new WebOptions()
+                .setPort(0)
+                .setAddress("a")
+                .setReading("open")
+                .setActions("on")
+                .setUsers(users.toString()),
             audit::add);
     String keys = "/api/v1/services/keys?service=carts";
     String body = JsonObject.of("service", "carts", "key", "alice").encode();

@@ -27,26 +27,18 @@ class SessionRoutesTest {
     Site site = Site.on(vertx, "session");
     JsonObject session = asked(site);
     assertTrue(session.getBoolean("allowed"));
-    assertEquals("loopback", session.getString("actions"));
+    assertEquals("token", session.getString("actions"));
     assertEquals(session, site.get("/api/session").json());
   }
 
   @Test
   void whoeverMayNotIsToldTheReasonOfTheRefusal() throws Exception {
-    Site site = Site.on(vertx, "session");
-    JsonObject session = asked(site, "x-forwarded-for", "203.0.113.9");
+    Site site = new Site(vertx, new WebOptions().setPort(0).setReading("open")).anonymous();
+    JsonObject session = asked(site);
     assertFalse(session.getBoolean("allowed"));
     assertEquals(
         session.getString("reason"),
-        site.post(
-                "/api/v1/leave",
-                "{}",
-                "content-type",
-                "application/json",
-                "x-forwarded-for",
-                "203.0.113.9")
-            .json()
-            .getString("detail"));
+        site.postJson("/api/v1/leave", "{}").json().getString("detail"));
   }
 
   @Test

@@ -113,7 +113,7 @@ class ShippedAccessTest {
   private Site start(String file) throws Exception {
     peers.start("a");
     WebOptions web = webOptions(file).setHost("127.0.0.1").setPort(0).setAddress("a");
-    return new Site(peers.vertx(), web);
+    return new Site(peers.vertx(), web).anonymous();
   }
 
   private static AgentApi commandLine(Site site) {
@@ -143,6 +143,6 @@ class ShippedAccessTest {
     return config.getValue("web") instanceof JsonObject web
         ? new WebOptions(web)
         : new WebOptions(config.getJsonObject("webOptions", new JsonObject()))
-            .setActions(config.getString("webActions"));
+            .setActions(config.getString("webActions", WebOptions.DEFAULT_ACTIONS));
   }
 }

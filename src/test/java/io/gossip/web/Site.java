@@ -20,8 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** A deployed {@link WebVerticle} and a client that asks it. Headers are given as name, value. */
+/**
+ * A deployed {@link WebVerticle} and a client that asks it. Headers are given as name, value.
+ * Unless the options name users, a request without credentials of its own has the owner token.
+ */
 public final class Site {
   private static final long PATIENCE_SECONDS = 30;
   private static final int MOST_AT_ONCE = 64;
@@ -47,6 +51,9 @@ public final class Site {
   /** Null unless this site created its verticle. */
   private WebRoutes routes;
 
+  /** Empty for an anonymous client. */
+  private String token = "";
+
   public Site(Vertx vertx, WebOptions options) throws Exception {
     this(vertx, options, line -> {});
   }
@@ -67,6 +74,17 @@ public final class Site {
     this.client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(MOST_AT_ONCE));
     this.deployment = vertx.deployVerticle(verticle).await(PATIENCE_SECONDS, TimeUnit.SECONDS);
     this.port = verticle.actualPort();
+    this.token = hasUsers(options) ? "" : routes.owner().text();
+  }
+
+  private Site(Site other, String token) {
+    this.vertx = other.vertx;
+    this.verticle = other.verticle;
+    this.client = other.client;
+    this.deployment = other.deployment;
+    this.port = other.port;
+    this.routes = other.routes;
+    this.token = token;
   }
 
   public Site(Vertx vertx, WebVerticle verticle) throws Exception {
@@ -90,6 +108,23 @@ public final class Site {
     return new Site(vertx, new WebOptions().setPort(0).setAddress(prefix));
   }
 
+  static boolean hasUsers(WebOptions options) {
+    return options.getUsers() != null || options.getUserHeader() != null;
+  }
+
+  /** A client of the same server that has no token. */
+  public Site anonymous() {
+    return withToken("");
+  }
+
+  Site withToken(String other) {
+    return new Site(this, other);
+  }
+
+  String token() {
+    return token;
+  }
+
   List<Route> routes() {
     return routes.router().getRoutes();
   }
@@ -110,7 +145,8 @@ public final class Site {
   public Site heard(long seq) throws Exception {
     String after = EVENTS + "?since=" + seq;
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(3 * PATIENCE_SECONDS);
-    for (Answer page = get(after); !stands(page, seq); page = get(after)) {
+    Site reader = routes == null ? this : withToken(routes.owner().text());
+    for (Answer page = reader.get(after); !stands(page, seq); page = reader.get(after)) {
       if (System.nanoTime() > deadline) {
         throw new AssertionError("event " + seq + " was not heard, status " + page.status());
       }
@@ -195,9 +231,14 @@ public final class Site {
     vertx.undeploy(deployment).await(PATIENCE_SECONDS, TimeUnit.SECONDS);
   }
 
-  private static HttpClientRequest with(HttpClientRequest request, String... headers) {
+  private HttpClientRequest with(HttpClientRequest request, String... headers) {
     for (int i = 0; i < headers.length; i += 2) {
       request.putHeader(headers[i], headers[i + 1]);
+    }
+    if (!token.isEmpty()
+        && Stream.of("authorization", "x-gossip-token", "cookie")
+            .noneMatch(request.headers()::contains)) {
+      request.putHeader("authorization", "Bearer " + token);
     }
     return request;
   }

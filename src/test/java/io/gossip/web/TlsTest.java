@@ -65,7 +65,7 @@ class TlsTest {
   @Test
   void pageApiAndLiveStreamAreServedOnlyOverTls() throws Exception {
     FakePeer peer = new FakePeer(vertx, "gossip", "r");
-    WebVerticle site = deploy(options(first));
+    WebVerticle site = deploy(options(first).setReading("open"));
     assertEquals("https://127.0.0.1:" + site.actualPort(), site.url());
     assertTrue(get(site, first, "/").body().contains("<html"));
     assertEquals(200, get(site, first, "/api/v1/members").status());
@@ -81,9 +81,9 @@ class TlsTest {
             .await(PATIENCE_SECONDS, TimeUnit.SECONDS);
     assertTrue(stream.getHeader("content-type").startsWith("text/event-stream"));
     assertThrows(Exception.class, () -> answer(site, new HttpClientOptions(), HttpMethod.GET, "/"));
-    String origin = "https://127.0.0.1:" + site.actualPort();
-    assertEquals(200, leave(site, "origin", origin).status());
-    assertEquals(403, leave(site, "origin", origin.replace("https", "http")).status());
+    assertEquals(401, leave(site, "origin", site.url()).status());
+    assertEquals(
+        200, leave(site, "x-gossip-token", site.ownerUrl().replaceFirst(".*=", "")).status());
     assertEquals(List.of("leave"), peer.commands());
   }
 
@@ -172,7 +172,7 @@ class TlsTest {
             .getNotAfter()
             .toInstant();
     new FakePeer(vertx, "gossip", "r");
-    WebVerticle site = deploy(options(expired));
+    WebVerticle site = deploy(options(expired).setReading("open"));
     // A certificate that is itself in the trust store is accepted regardless of its dates.
     String ready = get(site, expired, "/health/ready").body();
     assertTrue(ready.contains("The TLS certificate CN=expired expired at " + until), ready);

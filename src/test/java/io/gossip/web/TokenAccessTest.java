@@ -3,18 +3,15 @@ package io.gossip.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.Slow;
 import io.gossip.cli.common.AgentApi;
-import io.gossip.config.Logged;
 import io.gossip.member.MemberState;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
-import io.vertx.ext.web.Router;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -24,6 +21,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Every client in these tests is local, like those of a proxy that adds no headers. */
@@ -32,7 +31,7 @@ class TokenAccessTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final HostApplication application = new HostApplication(vertx);
-  private final WebOptions options = new WebOptions().setPort(0).setActions("Token");
+  private final WebOptions options = new WebOptions().setPort(0);
   private final FakePeer peer =
       new FakePeer(vertx, "gossip", "r").with(FakePeer.member("a", 1, MemberState.ALIVE, 9));
 
@@ -42,8 +41,8 @@ class TokenAccessTest {
   }
 
   @Test
-  void onItsOwnPortEveryActionNeedsTheTokenAndReadingStaysOpen() throws Exception {
-    Site site = new Site(vertx, options);
+  void everyActionNeedsTheTokenEvenIfReadingIsOpen() throws Exception {
+    Site site = new Site(vertx, options.setReading("open")).anonymous();
     List<String> actions =
         site.routes().stream()
             .filter(route -> route.methods() != null && route.methods().contains(HttpMethod.POST))
@@ -80,18 +79,46 @@ class TokenAccessTest {
   }
 
   /** The options of a member's own port also apply to the application's public one. */
-  @Test
-  void readingByTokenDoesNotOpenTheMetricsOfAMountedDashboard() throws Exception {
-    options.setReading("token");
-    assertThat(mount().get("/gossip/metrics").status()).isEqualTo(401);
+  @ParameterizedTest
+  @CsvSource({"token,token", "open,token", "open,off"})
+  void noOptionOpensAMountedDashboard(String reading, String actions) throws Exception {
+    options.setReading(reading).setActions(actions);
+    Site site = mount();
+    assertThat(site.get("/gossip/metrics").status()).isEqualTo(401);
+    assertThat(site.get(API + "members").status()).isEqualTo(401);
   }
 
+  @ParameterizedTest
+  @CsvSource({"off,token,403", "on,token,401", "on,login,401"})
+  void theOwnerOnlyReadsUnlessActionsIsToken(
+      String actions, String reading, int refusal, @TempDir Path folder) throws Exception {
+    Path users = folder.resolve("users");
+    String admin = ApiToken.add(users, "ci", "admin", 0, Clock.systemUTC());
+    options.setActions(actions).setReading(reading).setUsers(users.toString());
+    Site site = new Site(vertx, options);
+    assertThat(site.get("/api/v1/members").status()).isEqualTo(401);
+    assertThat(site.withToken(admin).get("/api/v1/members").status()).isEqualTo(200);
+    AgentApi api = CommandLine.populateCommand(new AgentApi(), "--web", site.verticle.url());
+    assertThat(api.get("members", Map.of()).getJsonArray("members")).hasSize(1);
+    assertThat(post(site, "/api/v1/leave", site.asOwner())).isEqualTo(refusal);
+    assertThat(site.get("/api/v1/keys", site.asOwner()).status()).isEqualTo(refusal);
+    assertThat(site.get("/api/v1/audit", site.asOwner()).status()).isEqualTo(401);
+    assertThat(peer.commands()).isEmpty();
+  }
+
+  /** The browser of a user who has followed the link sends both. */
   @Test
-  void readingByTokenNeedsActionsByToken() {
-    for (String actions : List.of("loopback", "on", "off")) {
-      assertThatThrownBy(() -> new Site(vertx, options.setReading("token").setActions(actions)))
-          .hasMessage("actions must be token when reading is token, was " + actions);
-    }
+  @Slow
+  void theOwnerTokenDoesNotHideALogin(@TempDir Path folder) throws Exception {
+    String line = "ada:" + PasswordHash.of("secret", 10_000);
+    options.setActions("on").setUsers(Files.writeString(folder.resolve("users"), line).toString());
+    Site site = new Site(vertx, options);
+    String issued =
+        site.postJson("/api/v1/login", "{\"user\":\"ada\",\"password\":\"secret\"}")
+            .headers()
+            .get("set-cookie");
+    String cookie = issued.substring(0, issued.indexOf(';'));
+    assertThat(post(site, "/api/v1/leave", site.asOwner("cookie", cookie))).isEqualTo(200);
   }
 
   @Test
@@ -157,43 +184,13 @@ class TokenAccessTest {
     assertThat(api.text("/metrics")).contains("gossip_up 1").doesNotContain("outcome=\"refused\"");
   }
 
-  @Test
-  void theDefaultModeRecognizesTheUsualNginxHeaders() throws Exception {
-    options.setActions(WebOptions.DEFAULT_ACTIONS);
-    Site mounted = mount();
-    Site own = new Site(vertx, options);
-    for (String header : List.of("X-Real-IP", "X-Forwarded-Host")) {
-      assertThat(mounted.get(API + "members", header, "192.0.2.1").status()).isEqualTo(403);
-      assertThat(post(own, "/api/leave", header, "192.0.2.1")).isEqualTo(403);
-    }
-  }
-
-  @Test
-  void aMountedDashboardWarnsUnlessItsAccessWasChosen() throws Exception {
-    String fix = "Set actions to token";
-    assertThat(logOf(new JsonObject())).contains(fix);
-    assertThat(logOf(JsonObject.of("actions", "off"))).contains(fix);
-    assertThat(logOf(JsonObject.of("actions", "off", "reading", "open"))).doesNotContain(fix);
-    assertThat(logOf(JsonObject.of("actions", "loopback"))).doesNotContain(fix);
-    assertThat(logOf(JsonObject.of("actions", "token"))).doesNotContain(fix);
-  }
-
-  private String logOf(JsonObject json) throws Exception {
-    return Logged.during(
-        () ->
-            GossipDashboard.create(vertx, new WebOptions(json))
-                .timeout(30, SECONDS)
-                .await()
-                .mount(Router.router(vertx), "/gossip"));
-  }
-
   private AgentApi commandLine() {
     return CommandLine.populateCommand(
         new AgentApi(), "--web", "http://127.0.0.1:" + application.port() + "/gossip");
   }
 
   private Site mount() throws Exception {
-    return application.start(options, HttpVersion.HTTP_1_1, router -> {});
+    return application.start(options, HttpVersion.HTTP_1_1, router -> {}).anonymous();
   }
 
   private static int post(Site site, String path, String... headers) throws Exception {

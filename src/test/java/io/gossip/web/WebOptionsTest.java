@@ -37,14 +37,17 @@ class WebOptionsTest {
   void nothingSaidMeansTheDefaults() {
     assertEquals(new WebOptions().toJson(), new WebOptions(new JsonObject()).toJson());
     assertEquals("127.0.0.1", new WebOptions().getHost());
-    assertEquals("loopback", new WebOptions().getActions());
+    assertEquals("token", new WebOptions().getActions());
+    assertEquals("token", new WebOptions().getReading());
   }
 
   @Test
   void aWrongValueIsNamedWithItsRule() {
     assertRefused("port must be between 0 and 65535, was 70000", "{\"port\":70000}");
+    assertRefused("actions must be one of token, on, off, was all", "{\"actions\":\"all\"}");
     assertRefused(
-        "actions must be one of loopback, token, on, off, was all", "{\"actions\":\"all\"}");
+        "actions must be one of token, on, off, was loopback. Remove the option: commands on this host find the owner token. Scripts must send that token, or an API token from gossip token",
+        "{\"actions\":\"Loopback\"}");
     assertRefused("host must not be empty, was ", "{\"host\":\"\"}");
     assertRefused("users must not be empty, was ", "{\"users\":\"\"}");
     assertRefused("reading must be one of open, token, login, was no", "{\"reading\":\"no\"}");

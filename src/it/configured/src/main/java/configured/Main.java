@@ -35,7 +35,7 @@ public final class Main {
             .setPort(Integer.parseInt(args[2]))
             .setKeyring("keyring.json")
             .setSeeds(List.of(args).subList(5, args.length));
-    WebOptions web = new WebOptions().setActions("token").setPort(Integer.parseInt(args[3]));
+    WebOptions web = new WebOptions().setPort(Integer.parseInt(args[3]));
 
     Vertx vertx =
         clustered

@@ -84,10 +84,8 @@ final class Member implements AutoCloseable {
   }
 
   void post(String path, String json) throws IOException, InterruptedException {
-    Path token = Path.of(new JsonObject(get("/api/v1/session")).getString("tokenFile"));
     send(
         request(path)
-            .header("authorization", "Bearer " + Files.readString(token).strip())
             .header("content-type", "application/json")
             .POST(BodyPublishers.ofString(json)));
   }
@@ -101,7 +99,16 @@ final class Member implements AutoCloseable {
         .map(line -> line.substring("data: ".length()));
   }
 
-  private HttpRequest.Builder request(String path) {
+  private HttpRequest.Builder request(String path) throws IOException, InterruptedException {
+    if (!path.startsWith("/api/")) {
+      return anonymous(path);
+    }
+    JsonObject session = new JsonObject(send(anonymous("/api/v1/session")));
+    String token = Files.readString(Path.of(session.getString("tokenFile"))).strip();
+    return anonymous(path).header("authorization", "Bearer " + token);
+  }
+
+  private HttpRequest.Builder anonymous(String path) {
     String target =
         path.startsWith(SHOP) ? shopPort + path.substring(SHOP.length()) : webPort + path;
     return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + target))

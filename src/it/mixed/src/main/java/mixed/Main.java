@@ -54,7 +54,7 @@ public final class Main {
     Supplier<Deployable> instance = () -> context -> Gossip.start(vertx, storage, options, null);
     vertx.deployVerticle(instance, new DeploymentOptions().setInstances(4)).await(90, SECONDS);
     awaitModuleCheck();
-    WebVerticle web = new WebVerticle(new WebOptions().setActions("token").setPort(0));
+    WebVerticle web = new WebVerticle(new WebOptions().setReading("open").setPort(0));
     vertx.deployVerticle(web).await(60, SECONDS);
     return web.actualPort();
   }

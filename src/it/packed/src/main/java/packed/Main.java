@@ -52,7 +52,7 @@ public final class Main {
     Files.writeString(yaml, "name: ann\nhost: 127.0.0.1\nport: 0\n");
     GossipOptions options = new GossipOptions(ConfigReader.of(GossipOptions.class).read(yaml));
     WebVerticle web =
-        new WebVerticle(new WebOptions().setActions("token").setHost("127.0.0.1").setPort(0));
+        new WebVerticle(new WebOptions().setReading("open").setHost("127.0.0.1").setPort(0));
     try {
       Gossip.start(vertx, new StorageOptions().setFile(file.toString()), options, null)
           .compose(member -> vertx.deployVerticle(web))

@@ -66,7 +66,7 @@ public final class Main {
     router.get("/news").handler(rc -> rc.json(new JsonObject(Map.copyOf(news))));
     GossipVerticle peer = new GossipVerticle(options);
     router.get("/port").handler(rc -> rc.end(String.valueOf(peer.actualPort())));
-    WebOptions web = new WebOptions().setActions("token").setPort(dashboard);
+    WebOptions web = new WebOptions().setPort(dashboard);
     return vertx
         .deployVerticle(new StorageVerticle(new StorageOptions().setFile(file)))
         .compose(id -> vertx.deployVerticle(peer))

@@ -93,11 +93,14 @@ class ShopTest {
   }
 
   private String get(int port, String path) throws Exception {
-    HttpRequest request =
+    HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-            .timeout(Duration.ofSeconds(10))
-            .build();
-    HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
+            .timeout(Duration.ofSeconds(10));
+    if (path.equals("/api/v1/members")) {
+      String file = new JsonObject(get(port, "/api/v1/session")).getString("tokenFile");
+      request.header("authorization", "Bearer " + Files.readString(Path.of(file)).strip());
+    }
+    HttpResponse<String> answer = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
     assertEquals(200, answer.statusCode(), path);
     return answer.body();
   }

@@ -39,7 +39,7 @@ public class Main {
     GossipOptions options = new GossipOptions().setName("spring").setHost("127.0.0.1").setPort(0);
     Vertx vertx = Vertx.vertx();
     try {
-      WebOptions web = new WebOptions().setActions("token").setPort(0);
+      WebOptions web = new WebOptions().setPort(0);
       vertx
           .deployVerticle(new StorageVerticle(new StorageOptions().setFile(file.toString())))
           .compose(id -> vertx.deployVerticle(new GossipVerticle(options)))

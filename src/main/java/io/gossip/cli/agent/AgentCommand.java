@@ -137,8 +137,7 @@ public final class AgentCommand implements Callable<Integer> {
       paramLabel = "MODE",
       description =
           "Write access over HTTP: token for the agent's owner and authenticated users, on for"
-              + " those users only, off, or loopback for all local clients, which is unsafe"
-              + " behind a proxy (default: loopback).")
+              + " those users only, or off (default: token).")
   private String webActions;
 
   @Option(

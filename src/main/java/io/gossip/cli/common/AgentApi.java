@@ -83,7 +83,7 @@ public final class AgentApi {
       paramLabel = "FILE",
       defaultValue = "${env:GOSSIP_TOKEN_FILE}",
       description =
-          "File that contains an API token from gossip token. Cannot be combined with --user.")
+          "File that contains an API token from gossip token, or the owner token. Cannot be combined with --user.")
   private @Nullable String tokenFile;
 
   private volatile @Nullable WebTls tls;
@@ -355,9 +355,11 @@ public final class AgentApi {
       return body;
     }
     String title = body.getString("title", "HTTP " + answer.status());
-    boolean login = answer.status() == UNAUTHORIZED && !body.containsKey(TOKEN_FILE);
-    String hint =
-        login ? " (authenticate with --user NAME and " + PASSWORD + ", or with --token-file)" : "";
+    String how =
+        body.containsKey(TOKEN_FILE)
+            ? " (run this command as the agent's user on its host, or pass --token-file)"
+            : " (authenticate with --user NAME and " + PASSWORD + ", or with --token-file)";
+    String hint = answer.status() == UNAUTHORIZED ? how : "";
     throw new CommandFailed(Printable.of(body.getString("detail", title)) + hint);
   }
 

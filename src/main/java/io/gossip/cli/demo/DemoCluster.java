@@ -123,7 +123,10 @@ public final class DemoCluster {
     this.clustered = clustered;
     this.bystanders = new Bystanders(folder);
     this.viewpoint = new Viewpoint(vertx);
-    new DemoRoutes(this, viewpoint).register(vertx);
+  }
+
+  DemoRoutes controls() {
+    return new DemoRoutes(this, viewpoint);
   }
 
   /** Starts one of the initial peers, and blocks until it runs. */

@@ -20,8 +20,10 @@ public interface ExtraRoutes extends Shareable {
    *
    * @param asAction gives a route the guards and the audit log of an operator's action
    * @param peerReplaced makes the dashboard read its peer anew; may be called from any thread
+   * @param ownerToken the token of this dashboard
    */
-  void mount(Router router, UnaryOperator<Route> asAction, Runnable peerReplaced);
+  void mount(
+      Router router, UnaryOperator<Route> asAction, Runnable peerReplaced, String ownerToken);
 
   /** Applies to the dashboards that are deployed in this instance afterwards. */
   default void register(Vertx vertx) {

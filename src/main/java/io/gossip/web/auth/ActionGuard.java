@@ -1,18 +1,15 @@
 package io.gossip.web.auth;
 
-import io.gossip.bus.internal.Loopback;
 import io.gossip.isolation.Workers;
 import io.gossip.web.http.Problem;
 import io.gossip.web.http.RequestBodies;
-import io.gossip.web.http.Source;
 import io.vertx.core.Future;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.SecurityPolicyHandler;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -20,24 +17,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets an action through as the option {@code actions} says. With {@code loopback} only if it comes
- * from this machine; a proxy on it makes strangers look local, so what it marks is refused, and
- * what matters most is only for who has the {@link OwnerToken}. With {@code on} only if somebody
- * has logged in whose {@link Role} covers it. With {@code token}, either the owner token or such a
- * login is required. Never from another site's page in a browser.
+ * Lets an action through as the option {@code actions} says. With {@code on} only if somebody has
+ * logged in whose {@link Role} covers it. With {@code token}, either the {@link OwnerToken} or such
+ * a login is required. Never from another site's page in a browser. The owner can read in any mode.
  */
 public final class ActionGuard {
   private static final int FORBIDDEN = 403;
   private static final int UNSUPPORTED_TYPE = 415;
   private static final String OFF = "Actions are disabled (option actions).";
-  private static final List<String> PROXY_MARKS =
-      List.of(
-          "forwarded",
-          "x-forwarded-for",
-          "x-forwarded-host",
-          "x-forwarded-proto",
-          "x-real-ip",
-          "via");
 
   private final String actions;
   private final Login login;
@@ -50,10 +37,9 @@ public final class ActionGuard {
    *
    * @param actions the option of that name
    * @param login who acts; {@code null} if there are no logins
-   * @param owner the user who runs the peer; {@code null} unless it is {@code loopback} or {@code
-   *     token}
+   * @param owner the user who runs the peer
    */
-  public ActionGuard(String actions, @Nullable Login login, @Nullable OwnerToken owner) {
+  public ActionGuard(String actions, @Nullable Login login, OwnerToken owner) {
     this(actions, login, owner, false);
   }
 
@@ -77,9 +63,9 @@ public final class ActionGuard {
     return guard(route, Role.OPERATOR);
   }
 
-  /** The same for what nobody may do only because they are on this machine. */
+  /** The same for what only the owner or an admin may do. */
   public Route guardForOwner(Route route) {
-    return guard(route, Role.ADMIN).handler(ownerOnly());
+    return guard(route, Role.ADMIN);
   }
 
   private Route guard(Route route, Role needed) {
@@ -92,7 +78,7 @@ public final class ActionGuard {
   public Route guardReading(Route route) {
     SecurityPolicyHandler reading =
         rc -> unlessRefused(rc, refusal(rc), () -> onlyWith(Role.ADMIN, rc));
-    return withSession(route).handler(reading).handler(ownerOnly());
+    return withSession(route).handler(reading);
   }
 
   /** Whoever may act may see who has acted: names of users are no business of others. */
@@ -123,8 +109,12 @@ public final class ActionGuard {
     return route.handler(sameSite);
   }
 
-  /** What is no action: anybody who is known may look, if that is asked at all. */
-  public void guardLooking(Route route, MemberGuard member) {
+  /**
+   * What is no action: anybody who is known may look, if that is asked at all.
+   *
+   * @param advice is added to the refusal of a reader that has sent no credentials
+   */
+  public void guardLooking(Route route, MemberGuard member, String advice) {
     SecurityPolicyHandler looking =
         rc -> {
           Runnable admit =
@@ -132,10 +122,13 @@ public final class ActionGuard {
                 member.reveal(rc);
                 rc.next();
               };
-          if (reader.isIn(rc.request())) {
+          if (proven(rc) || reader.isIn(rc.request())) {
             admit.run();
           } else {
-            whoever(rc, caller -> admit.run());
+            boolean advised =
+                !rc.request().method().equals(HttpMethod.POST)
+                    && TokenHeader.authorization(rc.request()) == null;
+            whoever(rc, advised ? advice : "", caller -> admit.run());
           }
         };
     withSession(route).handler(looking);
@@ -171,8 +164,7 @@ public final class ActionGuard {
           case "off" -> OFF;
           case "on" -> crossSite(request, "Actions");
           // Another site cannot send the token, and a proxy may hide the page's own origin.
-          case "token" -> proven(rc) ? null : crossSite(request, "Actions");
-          default -> notFromHere(request);
+          default -> proven(rc) ? null : crossSite(request, "Actions");
         });
   }
 
@@ -187,9 +179,14 @@ public final class ActionGuard {
     return login == null ? refusal(rc) : Optional.ofNullable(crossSite(request, "Actions"));
   }
 
-  /** Whether the request comes from the user who runs the peer; true if that is not asked. */
-  boolean owner(RoutingContext rc) {
-    return !actions.equals("loopback") || proven(rc);
+  /** See {@link OwnerToken#exec}. */
+  Optional<String> containerExec() {
+    return Optional.ofNullable(owner).flatMap(OwnerToken::exec);
+  }
+
+  /** Whether the start has logged a link that opens the dashboard. */
+  boolean linkLogged() {
+    return owner != null && owner.linkLogged();
   }
 
   /** What proves to be that user, if that is asked. */
@@ -204,36 +201,18 @@ public final class ActionGuard {
     return owner != null && owner.fits(TokenHeader.authorization(rc.request()));
   }
 
-  private SecurityPolicyHandler ownerOnly() {
-    return rc -> {
-      if (owner(rc)) {
-        rc.next();
-        return;
-      }
-      RequestBodies.pause(rc);
-      tokenFile(rc)
-          .onComplete(
-              file -> {
-                RequestBodies.resume(rc);
-                Problem.send(rc, LoginFailure.notTheOwner(file.result()));
-              });
-    };
-  }
-
-  /** Who asks: empty for the owner, or if nobody has to say; fails with a {@link LoginFailure}. */
+  /** Who asks: empty for an owner who may act; fails with a {@link LoginFailure}. */
   Future<Optional<Caller>> who(RoutingContext rc) {
     if (application) {
       return ApplicationLogin.callerOf(rc).map(Optional::of);
     }
-    if (proven(rc)) {
+    if (actions.equals("token") && proven(rc)) {
       return Future.succeededFuture(Optional.empty());
     }
     if (login != null) {
       return login.who(rc).map(Optional::of);
     }
-    return actions.equals("token")
-        ? tokenFile(rc).compose(file -> Future.failedFuture(LoginFailure.notTheOwner(file)))
-        : Future.succeededFuture(Optional.empty());
+    return tokenFile(rc).compose(file -> Future.failedFuture(LoginFailure.notTheOwner(file)));
   }
 
   private static void unlessRefused(RoutingContext rc, Optional<String> refusal, Runnable then) {
@@ -252,15 +231,16 @@ public final class ActionGuard {
   private void onlyWith(Role needed, RoutingContext rc) {
     whoever(
         rc,
+        "",
         caller -> {
-          Audit.who(rc, caller.map(Caller::name).orElseGet(() -> proven(rc) ? "owner" : "local"));
+          Audit.who(rc, caller.map(Caller::name).orElse("owner"));
           Optional<Caller> refused = caller.filter(known -> !known.role().covers(needed));
           refused.ifPresentOrElse(
               known -> Problem.send(rc, LoginFailure.notAllowed(known, needed)), rc::next);
         });
   }
 
-  private void whoever(RoutingContext rc, Consumer<Optional<Caller>> then) {
+  private void whoever(RoutingContext rc, String advice, Consumer<Optional<Caller>> then) {
     RequestBodies.pause(rc); // the body has to wait for its handler
     who(rc)
         .onComplete(
@@ -270,45 +250,9 @@ public final class ActionGuard {
             },
             problem -> {
               RequestBodies.resume(rc);
-              Problem.send(rc, problem);
+              Problem.send(
+                  rc, problem instanceof LoginFailure refused ? refused.with(advice) : problem);
             });
-  }
-
-  /**
-   * Whether both ends of the connection are on loopback and no header identifies a proxy. A sidecar
-   * forwards the requests of other pods from a loopback address to the pod's address.
-   */
-  static boolean fromLoopback(HttpServerRequest request) {
-    return Loopback.is(Source.remoteAddress(request))
-        && Loopback.is(request.connection().localAddress().hostAddress())
-        && PROXY_MARKS.stream().noneMatch(request.headers()::contains);
-  }
-
-  static boolean looksLikeNginx(HttpServerRequest request) {
-    return request.version() == HttpVersion.HTTP_1_0
-        && "close".equalsIgnoreCase(request.getHeader("connection"));
-  }
-
-  private static String notFromHere(HttpServerRequest request) {
-    String host = Source.host(request);
-    if (!fromLoopback(request)) {
-      return "Actions are allowed only from the local machine (option actions).";
-    }
-    if (looksLikeNginx(request)) {
-      // This is the default of nginx before 1.29.7, which gives no other sign of itself. A client
-      // that speaks HTTP/1.0, as our command line, need not say that it closes.
-      return "This request appears to come through a proxy. Behind a proxy, set actions to token.";
-    }
-    if (!Loopback.is(HostGuard.withoutPort(host))) {
-      return "Actions require a loopback Host header, was " + host + ".";
-    }
-    // No credentials are needed here, and another origin reveals a proxy that adds no header.
-    String origin = request.getHeader("origin");
-    String own = (request.isSSL() ? "https://" : "http://") + host;
-    if (origin != null && !origin.equalsIgnoreCase(own)) {
-      return "Actions are not allowed from the origin " + origin + ".";
-    }
-    return CrossSite.HOST_ONLY.refusal(request, "Actions").orElse(null);
   }
 
   private static boolean json(String contentType) {

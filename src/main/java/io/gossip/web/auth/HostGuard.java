@@ -21,8 +21,9 @@ public final class HostGuard implements SecurityPolicyHandler {
   private final boolean loopbackOnly;
   private final List<String> allowed;
 
-  public HostGuard(WebOptions options) {
-    this.loopbackOnly = Loopback.is(options.getHost());
+  /** The option {@code host} does not say where the server of a mounted dashboard listens. */
+  public HostGuard(WebOptions options, boolean mounted) {
+    this.loopbackOnly = !mounted && Loopback.is(options.getHost());
     this.allowed = options.getAllowedHosts();
   }
 
@@ -51,7 +52,7 @@ public final class HostGuard implements SecurityPolicyHandler {
     return NetUtil.isValidIpV6Address(host);
   }
 
-  static String withoutPort(String authority) {
+  private static String withoutPort(String authority) {
     HostAndPort parsed = authority.isEmpty() ? null : HostAndPort.parseAuthority(authority, -1);
     return parsed == null ? "" : parsed.host();
   }

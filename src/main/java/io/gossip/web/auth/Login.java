@@ -97,12 +97,12 @@ public final class Login {
    * Whether reading needs credentials. A mounted dashboard has no port that a firewall could close.
    */
   public static boolean guardsReading(WebOptions options, boolean mounted) {
-    return options.getReading().equals("token") || guardsMetrics(options, mounted);
+    return mounted || !options.getReading().equals("open");
   }
 
   /** Whether {@code /metrics} needs credentials too. A scraper cannot know the owner token. */
   public static boolean guardsMetrics(WebOptions options, boolean mounted) {
-    return forReading(options) || (mounted && options.getActions().equals("token"));
+    return mounted || forReading(options);
   }
 
   /** Whether looking needs a login, too. */
@@ -117,14 +117,6 @@ public final class Login {
    */
   public static void checkTogether(WebOptions options) {
     boolean acting = options.getActions().equals("on");
-    if (forReading(options) && options.getActions().equals("loopback")) {
-      throw new IllegalArgumentException(
-          "actions must be token, on or off when reading is login, was loopback");
-    }
-    if (options.getReading().equals("token") && !options.getActions().equals("token")) {
-      throw new IllegalArgumentException(
-          "actions must be token when reading is token, was " + options.getActions());
-    }
     if (options.getUserHeader() != null && options.getTrustedProxies().isEmpty()) {
       throw new IllegalArgumentException(
           "userHeader requires trustedProxies; otherwise any client could send that header");
@@ -145,8 +137,8 @@ public final class Login {
   public static Future<Optional<Login>> open(
       Vertx vertx, WebOptions options, Lifetime lifetime, boolean mounted) {
     boolean hasUsers = options.getUsers() != null || options.getUserHeader() != null;
-    boolean forActions = hasUsers && List.of("token", "on").contains(options.getActions());
-    if (!forActions && !forReading(options)) {
+    boolean needed = !options.getActions().equals("off") || guardsReading(options, mounted);
+    if (!hasUsers || !needed) {
       return Future.succeededFuture(Optional.empty());
     }
     if (!mounted && !Loopback.is(options.getHost()) && !TlsFiles.wanted(options)) {

@@ -78,7 +78,8 @@ final class LoginFailure extends AccessFailure {
   static LoginFailure notTheOwner(Optional<Path> file) {
     String where =
         file.map(path -> ": send the token in " + path + " (Authorization: Bearer)")
-            .orElse(", which could not be written to any directory: set actions to on");
+            .orElse(
+                ", which could not be written to any directory: make java.io.tmpdir writable, or log in with a users file");
     return new LoginFailure(
         UNAUTHORIZED,
         "This requires the owner token" + where + ".",
@@ -111,6 +112,13 @@ final class LoginFailure extends AccessFailure {
         UNAVAILABLE,
         "Login is unavailable because the users file is invalid or unreadable. See the peer's log.",
         0);
+  }
+
+  /** The same failure with further advice, if the client has to say who it is. */
+  LoginFailure with(String advice) {
+    return wrong() && !advice.isEmpty()
+        ? new LoginFailure(UNAUTHORIZED, getMessage() + " " + advice, 0, tokenFile())
+        : this;
   }
 
   /** Whether it counts as a guess. */

@@ -1,24 +1,14 @@
 package io.gossip.web.auth;
 
-import static java.nio.file.StandardOpenOption.WRITE;
-
-import java.io.File;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.UserPrincipal;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,35 +16,43 @@ import org.slf4j.LoggerFactory;
 /**
  * A random token in a file that only the peer's user can read, which proves that a client is that
  * user. A local connection proves nothing: the machine has other users, and a local proxy forwards
- * remote requests. Each start creates a new token. Thread-safe; all methods but {@link #fits}
- * block.
+ * remote requests. Each start creates a new token. Thread-safe; the synchronized methods block.
  */
 public final class OwnerToken {
   private static final Logger LOG = LoggerFactory.getLogger("io.gossip.web.OwnerToken");
   private static final int BYTES = 32;
   private static final String BEARER = "bearer ";
-  private static final String ENDING = ".token";
+  private static final String PAGE =
+      """
+      <!doctype html>
+      <html lang="en">
+      <meta charset="utf-8">
+      <meta http-equiv="refresh" content="0; url=%1$s">
+      <title>gossip</title>
+      <p><a href="%1$s">Open the dashboard</a></p>
+      </html>
+      """;
 
-  /**
-   * The runtime directories of a systemd service and a login session, which are deleted with them.
-   */
-  private static final List<String> FOLDERS = List.of("RUNTIME_DIRECTORY", "XDG_RUNTIME_DIR");
-
-  private final UnaryOperator<@Nullable String> environment;
-  private final Path temporary;
+  private final RuntimeFiles files;
   private final String text;
+  private final @Nullable String exec;
+  private String addressDigits = "";
   private String prefix = "";
   private @Nullable Path file;
+  private volatile @Nullable Path page;
+  private boolean removed;
 
   /**
    * Creates a token without writing it.
    *
    * @param environment returns the value of a variable, or {@code null}
    * @param temporary the directory to use if no runtime directory is writable
+   * @param exec the result of {@link ContainerExec#detect}
    */
-  public OwnerToken(UnaryOperator<@Nullable String> environment, Path temporary) {
-    this.environment = environment;
-    this.temporary = temporary;
+  public OwnerToken(
+      UnaryOperator<@Nullable String> environment, Path temporary, Optional<String> exec) {
+    this.files = new RuntimeFiles(environment, temporary);
+    this.exec = exec.orElse(null);
     byte[] random = new byte[BYTES];
     new SecureRandom().nextBytes(random);
     this.text = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
@@ -62,6 +60,20 @@ public final class OwnerToken {
 
   public String text() {
     return text;
+  }
+
+  /** The link that gives the token to the page at this URL. Browsers do not send a fragment. */
+  public String link(String url) {
+    return url + "/#token=" + text;
+  }
+
+  /** The words that run a command in the container that has the file; empty outside one. */
+  Optional<String> exec() {
+    return Optional.ofNullable(exec);
+  }
+
+  boolean linkLogged() {
+    return page != null;
   }
 
   /** Whether an {@code Authorization} header contains the token. */
@@ -75,97 +87,54 @@ public final class OwnerToken {
     return MessageDigest.isEqual(given, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Writes the file once the port is bound, and deletes the files that a crash has left. */
-  public synchronized void listening(int port) {
-    if (file(port).isEmpty()) {
+  /**
+   * Writes the file and a page that forwards to the dashboard with the token, and logs a link to
+   * that page. A log has other readers than the owner, so it must not contain the token.
+   *
+   * @param url where a local browser finds the dashboard
+   */
+  public synchronized void listening(String address, int port, String url) {
+    // Peers with one port on different addresses must not take each other's files for leftovers.
+    addressDigits = String.valueOf(1000 + Math.floorMod(address.hashCode(), 9000));
+    Path written =
+        file(port)
+            .flatMap(token -> files.replace(prefix, ".html", PAGE.formatted(link(url))))
+            .orElse(null);
+    page = written;
+    if (written == null) {
       LOG.warn(
-          "Cannot write the owner token: no writable directory. Make java.io.tmpdir writable, or set actions to on");
+          "Cannot write the owner token: no writable directory. Make java.io.tmpdir writable, or log in with a users file");
+    } else {
+      LOG.info("Open the dashboard with {}", written.toUri());
+      exec()
+          .ifPresent(
+              run -> LOG.info("Outside the container, get its token with: {} cat {}", run, file));
     }
   }
 
-  /** The file for clients of this port. A mounted dashboard learns the port from each request. */
+  /**
+   * Returns the file for clients of this port, and writes it again if it was deleted. A mounted
+   * dashboard learns the port from each request.
+   *
+   * @return empty if no directory is writable
+   */
   synchronized Optional<Path> file(int port) {
-    String wanted = "gossip-web-" + port + "-";
-    if (!prefix.equals(wanted)) {
-      remove();
-      prefix = wanted;
+    if (removed) {
+      return Optional.empty();
     }
-    return file();
-  }
-
-  /** Returns the file, and writes it again if it was deleted. Empty if no directory is writable. */
-  synchronized Optional<Path> file() {
-    if (file == null || !Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      file = folders().flatMap(folder -> written(folder).stream()).findFirst().orElse(null);
+    String wanted = "gossip-web-" + port + "-" + addressDigits;
+    if (file == null || !prefix.equals(wanted) || !Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      RuntimeFiles.delete(file);
+      prefix = wanted;
+      file = files.replace(prefix, ".token", text + "\n").orElse(null);
     }
     return Optional.ofNullable(file);
   }
 
+  /** Deletes the files. A request that is still in progress does not write them again. */
   public synchronized void remove() {
-    if (file != null) {
-      delete(file);
-    }
-  }
-
-  private Stream<Path> folders() {
-    List<Path> folders = new ArrayList<>();
-    for (String variable : FOLDERS) {
-      String value = environment.apply(variable);
-      if (value != null && !value.isEmpty()) {
-        folders.add(Path.of(value.split(File.pathSeparator, 2)[0]));
-      }
-    }
-    folders.add(temporary);
-    return folders.stream();
-  }
-
-  /**
-   * The file must be new and has a random name, so that a planted symbolic link is never followed.
-   * Another user's directory is skipped, although root could write to it.
-   */
-  private Optional<Path> written(Path folder) {
-    try {
-      Path made = Files.createTempFile(folder, prefix, ENDING); // mode 0600
-      UserPrincipal owner = Files.getOwner(made);
-      if (!folder.equals(temporary) && !Files.getOwner(folder).equals(owner)) {
-        delete(made);
-        return Optional.empty();
-      }
-      Files.writeString(made, text + "\n", WRITE, LinkOption.NOFOLLOW_LINKS);
-      removeOlder(folder, made, owner);
-      return Optional.of(made);
-    } catch (IOException e) {
-      LOG.debug("Cannot write the owner token to {}", folder, e);
-      return Optional.empty();
-    }
-  }
-
-  /**
-   * Older files belong to crashed peers, or to peers with this port on another address. The latter
-   * write theirs again when a client asks. An empty file is kept, because it is still being
-   * written.
-   */
-  private void removeOlder(Path folder, Path made, UserPrincipal owner) throws IOException {
-    try (DirectoryStream<Path> same = Files.newDirectoryStream(folder, prefix + "*" + ENDING)) {
-      for (Path each : same) {
-        try {
-          if (!each.equals(made)
-              && Files.getOwner(each, LinkOption.NOFOLLOW_LINKS).equals(owner)
-              && Files.size(each) > 0) {
-            delete(each);
-          }
-        } catch (NoSuchFileException e) {
-          LOG.debug("Another peer has deleted {}", each);
-        }
-      }
-    }
-  }
-
-  private static void delete(Path file) {
-    try {
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      LOG.debug("Cannot delete {}", file, e);
-    }
+    removed = true;
+    RuntimeFiles.delete(file);
+    RuntimeFiles.delete(page);
   }
 }

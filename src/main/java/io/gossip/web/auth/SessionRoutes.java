@@ -90,13 +90,11 @@ public final class SessionRoutes {
     }
     return guard
         .who(rc)
-        .compose(
+        .map(
             who -> {
               who.ifPresent(caller -> tell(session, caller));
-              boolean owner = guard.owner(rc) && covers(who, Role.ADMIN);
-              session.put("mayRead", true).put("owner", owner && refusal == null);
-              session.put("allowed", refusal == null && covers(who, Role.OPERATOR));
-              return guard.owner(rc) ? Future.succeededFuture(session) : withFile(rc, session);
+              session.put("mayRead", true).put("owner", refusal == null && covers(who, Role.ADMIN));
+              return session.put("allowed", refusal == null && covers(who, Role.OPERATOR));
             })
         .map(told -> refusal == null ? told : told.put("reason", refusal))
         .recover(
@@ -126,6 +124,11 @@ public final class SessionRoutes {
 
   /** Where somebody finds what proves that they run this peer. */
   private Future<JsonObject> withFile(RoutingContext rc, JsonObject session) {
+    if (guard.proven(rc)) {
+      return Future.succeededFuture(session);
+    }
+    session.put("linkLogged", guard.linkLogged());
+    guard.containerExec().ifPresent(exec -> session.put("containerExec", exec));
     return guard
         .tokenFile(rc)
         .map(
@@ -153,7 +156,7 @@ public final class SessionRoutes {
   private void onlyWithLogin() {
     if (login == null || !login.withPasswords()) {
       throw FailureCode.CONFLICT.failure(
-          "password login is not enabled: the option actions is " + actions);
+          "password login is not enabled: the option users is not set");
     }
   }
 

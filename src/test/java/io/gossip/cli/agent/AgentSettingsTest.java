@@ -226,7 +226,7 @@ class AgentSettingsTest {
 
   @Test
   void readsWhoMayActOverHttp() {
-    assertEquals("loopback", AgentSettings.of(none()).access().getActions());
+    assertEquals("token", AgentSettings.of(none()).access().getActions());
     SettingLayers layers =
         none().environment(Map.of("GOSSIP_WEB_ACTIONS", "on", "GOSSIP_WEB_USERS", "users"));
     assertEquals("on", AgentSettings.of(layers).access().getActions());
@@ -332,7 +332,7 @@ class AgentSettingsTest {
         "{\"gossip\":{\"x\":1}} | \"gossip\" in | x is not a known option",
         "{\"gossip\":{\"gossipNodes\":0}} | \"gossip\" in | gossipNodes must be between 1 and 64",
         "{\"web\":\"localhost\"} | \"web\" in | port",
-        "{\"webActions\":\"all\"} | \"webActions\" in | one of loopback, token, on, off, was all",
+        "{\"webActions\":\"all\"} | \"webActions\" in | one of token, on, off, was all",
         "[] | --config | must be a JSON object, was an array",
       })
   void namesTheWrongFieldAndItsRule(String json, String source, String rule) throws IOException {

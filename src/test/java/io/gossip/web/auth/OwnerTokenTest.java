@@ -1,12 +1,14 @@
 package io.gossip.web.auth;
 
 import static io.gossip.FileModes.assertMode;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.NeedsPosix;
+import io.gossip.config.Logged;
 import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import java.io.File;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,8 +41,12 @@ class OwnerTokenTest {
   }
 
   private OwnerToken listening(int port) {
-    OwnerToken token = new OwnerToken(environment::get, temporary);
-    token.listening(port);
+    return listening("127.0.0.1", port);
+  }
+
+  private OwnerToken listening(String address, int port) {
+    OwnerToken token = new OwnerToken(environment::get, temporary, Optional.empty());
+    token.listening(address, port, "http://" + address + ":" + port);
     return token;
   }
 
@@ -50,13 +57,17 @@ class OwnerTokenTest {
   }
 
   @Test
-  void theFileIsOwnerOnlyAndDeletedOnShutdown() throws Exception {
+  void theFilesAreOwnerOnlyAndDeletedOnShutdown() throws Exception {
     OwnerToken token = listening(8080);
-    Path file = token.file().orElseThrow();
+    Path file = token.file(8080).orElseThrow();
     assertEquals(session, file.getParent());
     assertEquals(token.text(), Files.readString(file).strip());
-    assertMode("rw-------", file);
+    assertEquals(2, in(session).size(), "the token and the page");
+    for (Path each : in(session)) {
+      assertMode("rw-------", each);
+    }
     token.remove();
+    assertEquals(Optional.empty(), token.file(8080), "a request after the end");
     assertEquals(List.of(), in(session));
   }
 
@@ -75,15 +86,15 @@ class OwnerTokenTest {
   void aServiceUsesItsRuntimeDirectory() throws Exception {
     Path service = Files.createDirectory(folder.resolve("service"));
     environment.put("RUNTIME_DIRECTORY", service + File.pathSeparator + session);
-    assertEquals(service, listening(8080).file().orElseThrow().getParent());
+    assertEquals(service, listening(8080).file(8080).orElseThrow().getParent());
   }
 
   @Test
   void fallsBackToTheTemporaryDirectory() throws Exception {
     environment.put("XDG_RUNTIME_DIR", folder.resolve("absent").toString());
-    assertEquals(temporary, listening(8080).file().orElseThrow().getParent());
+    assertEquals(temporary, listening(8080).file(8080).orElseThrow().getParent());
     environment.clear();
-    assertEquals(temporary, listening(8081).file().orElseThrow().getParent());
+    assertEquals(temporary, listening(8081).file(8081).orElseThrow().getParent());
   }
 
   @Test
@@ -91,25 +102,49 @@ class OwnerTokenTest {
   void skipsAnotherUsersDirectory() throws Exception {
     assumeTrue(Files.getAttribute(session, "unix:uid").equals(0), "needs root");
     Files.setAttribute(session, "unix:uid", NOBODY);
-    assertEquals(temporary, listening(8080).file().orElseThrow().getParent());
+    assertEquals(temporary, listening(8080).file(8080).orElseThrow().getParent());
     assertEquals(List.of(), in(session));
   }
 
   @Test
   void deletesTheLeftoversOfACrashAndKeepsOtherFiles() throws Exception {
-    Path crashed = listening(8080).file().orElseThrow();
-    Path other = listening(80).file().orElseThrow();
-    Path file = listening(8080).file().orElseThrow();
-    assertFalse(Files.exists(crashed));
-    assertEquals(
-        List.of(file, other).stream().sorted().toList(), in(session).stream().sorted().toList());
+    listening(8080);
+    List<Path> crashed = in(session);
+    listening(80);
+    listening("127.0.0.2", 8080);
+    List<Path> others = in(session).stream().filter(file -> !crashed.contains(file)).toList();
+    listening(8080);
+    assertThat(in(session)).hasSize(6).containsAll(others).doesNotContainAnyElementsOf(crashed);
+  }
+
+  @Test
+  @NeedsPosix("symbolic links")
+  void neverWritesThroughWhatIsPlantedAtTheNamesOfAnEarlierRun() throws Exception {
+    environment.clear();
+    OwnerToken earlier = listening(8080);
+    List<Path> names = in(temporary);
+    earlier.remove();
+    Path target = Files.writeString(folder.resolve("target"), "kept");
+    for (Path name : names) {
+      Files.createSymbolicLink(name, target);
+    }
+    Path file = listening(8080).file(8080).orElseThrow();
+    assertEquals("kept", Files.readString(target));
+    assertThat(names).doesNotContain(file);
+  }
+
+  @Test
+  void warnsIfNoDirectoryIsWritable() throws Exception {
+    environment.clear();
+    Files.delete(temporary);
+    assertThat(Logged.during(() -> listening(8080))).contains("Cannot write the owner token");
   }
 
   @Test
   void isWrittenAgainAfterItWasDeleted() throws Exception {
     OwnerToken token = listening(8080);
-    Files.delete(token.file().orElseThrow());
-    assertEquals(token.text(), Files.readString(token.file().orElseThrow()).strip());
+    Files.delete(token.file(8080).orElseThrow());
+    assertEquals(token.text(), Files.readString(token.file(8080).orElseThrow()).strip());
   }
 
   @Test
@@ -119,10 +154,11 @@ class OwnerTokenTest {
     InstalledProgram.assume("setpriv");
     environment.clear();
     OwnerToken token =
-        new OwnerToken(environment::get, Path.of(System.getProperty("java.io.tmpdir")));
-    token.listening(8080);
+        new OwnerToken(
+            environment::get, Path.of(System.getProperty("java.io.tmpdir")), Optional.empty());
+    token.listening("127.0.0.1", 8080, "http://127.0.0.1:8080");
     try {
-      String file = token.file().orElseThrow().toString();
+      String file = token.file(8080).orElseThrow().toString();
       assertEquals(0, exit("test", "-e", file), "the folder can be looked into");
       assertFalse(exit("cat", file) == 0, "the token was read");
     } finally {
