@@ -13,8 +13,7 @@ USER 10001:10001
 WORKDIR /data
 VOLUME /data
 
-# Defaults that flags and -e can override. The dashboard is readable from outside the container.
-# Run it with --web-actions token. As a variable here, that would override "off" in a user's file.
+# Defaults that flags and -e can override. Only health checks and metrics need no token.
 ENV GOSSIP_DB=/data/gossip.db GOSSIP_WEB=0.0.0.0:8080
 
 EXPOSE 7946/tcp 7946/udp 8080/tcp

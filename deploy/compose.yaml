@@ -22,18 +22,18 @@ services:
     build: # only here, because concurrent builds of the same tag can fail
       context: ..
       dockerfile: deploy/Dockerfile
-    command: [agent, --web-actions, token, --name, gossip-1, --join, "gossip-2:7946", --join, "gossip-3:7946"]
+    command: [agent, --name, gossip-1, --join, "gossip-2:7946", --join, "gossip-3:7946"]
     ports: ["127.0.0.1:8080:8080"]
     volumes: ["data-1:/data"]
   gossip-2:
     <<: *peer
     pull_policy: never
-    command: [agent, --web-actions, token, --name, gossip-2, --join, "gossip-1:7946", --join, "gossip-3:7946"]
+    command: [agent, --name, gossip-2, --join, "gossip-1:7946", --join, "gossip-3:7946"]
     volumes: ["data-2:/data"]
   gossip-3:
     <<: *peer
     pull_policy: never
-    command: [agent, --web-actions, token, --name, gossip-3, --join, "gossip-1:7946", --join, "gossip-2:7946"]
+    command: [agent, --name, gossip-3, --join, "gossip-1:7946", --join, "gossip-2:7946"]
     volumes: ["data-3:/data"]
 
 volumes:

@@ -23,8 +23,6 @@ data:
       "tags": {"role": "gossip", "zone": "${ZONE:-}"},
       "db": "/data/gossip.db",
       "web": "0.0.0.0:8080",
-      "webActions": "token",
-      "webOptions": {"reading": "token"},
       "storage": {"historyDays": 7}
     }
 ---

@@ -1,6 +1,5 @@
 # For three members on one host that use the vertx-gossip.yaml in conf/member, conf/shared-data or conf/production.
 # Replace the targets with the IP addresses of your nodes, as in "[fd00::1]:8081" for IPv6.
-# To scrape a node by its host name, add that name to its allowedHosts.
 global:
   scrape_interval: 15s
 

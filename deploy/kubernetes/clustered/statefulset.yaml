@@ -35,7 +35,7 @@ data:
       "dataDirectory": "/var/lib/orders/raft",
       "maxDataBytes": 536870912,
       "expectNodes": 3,
-      "web": {"host": "0.0.0.0", "port": 8081, "reading": "token", "actions": "token", "allowedHosts": ["localhost"]}
+      "web": {"host": "0.0.0.0", "port": 8081}
     }
 ---
 # Seed discovery. Includes pods that are not ready, because no pod is ready until a quorum has formed.
@@ -190,7 +190,6 @@ spec:
             - --keyring=/etc/gossip/keyring
             - --db=none
             - --web=127.0.0.1:8080
-            - --web-actions=token
           env:
             - name: GOSSIP_ADVERTISE
               valueFrom: {fieldRef: {fieldPath: status.podIP}}

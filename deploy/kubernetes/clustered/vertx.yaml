@@ -33,7 +33,7 @@ data:
       },
       "maxDataBytes": 536870912,
       "expectNodes": 3,
-      "web": {"host": "0.0.0.0", "port": 8081, "reading": "token", "actions": "token", "allowedHosts": ["localhost"]}
+      "web": {"host": "0.0.0.0", "port": 8081}
     }
 ---
 # Seed discovery. Includes pods that are not ready, because pods must find each other to become ready.

@@ -128,13 +128,6 @@ spec:
             # kubectl port-forward connects to the pod's loopback address.
             - name: HTTP_HOST
               value: 0.0.0.0
-            - name: NAMESPACE
-              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
-            # The names of the Service. They replace the file's allowedHosts, so add the name of an Ingress here.
-            - name: GOSSIP_WEB_OPTIONS
-              value: >-
-                {"allowedHosts": ["storefront", "storefront.$(NAMESPACE)", "storefront.$(NAMESPACE).svc",
-                "storefront.$(NAMESPACE).svc.cluster.local"]}
             - name: LOGINS
               value: /etc/storefront/logins
             # Kubernetes 1.35 and later set this label. See "Zones" on the Kubernetes page of the manual.
@@ -231,7 +224,6 @@ spec:
             - --label=storefront
             - --db=none
             - --web=127.0.0.1:8080
-            - --web-actions=token
           env:
             - name: GOSSIP_ADVERTISE
               valueFrom: {fieldRef: {fieldPath: status.podIP}}

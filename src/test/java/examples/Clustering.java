@@ -27,7 +27,7 @@ final class Clustering {
     // tag::relay[]
     clusterOptions
         .setStorage(new StorageOptions().setFile(file))
-        .setWeb(new WebOptions().setActions("token").setPort(port));
+        .setWeb(new WebOptions().setPort(port));
     return Vertx.builder()
         .withClusterManager(new GossipClusterManager(clusterOptions))
         .buildClustered()

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Owner;
 import io.gossip.Slow;
 import io.gossip.client.Leadership;
 import io.gossip.integration.cluster.GossipClusterManager;
@@ -146,7 +147,7 @@ class ClusteringTest {
     clusterOptions.setGossip(clusterOptions.getGossip().setStorage(true));
     started.add(Clustering.withDashboard(clusterOptions, store, port).await(20, TimeUnit.SECONDS));
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/members"))
+        Owner.request("http://127.0.0.1:" + port + "/api/v1/members")
             .timeout(Duration.ofSeconds(10))
             .build();
     HttpClient http = HttpClient.newHttpClient();

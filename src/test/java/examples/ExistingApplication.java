@@ -26,7 +26,7 @@ public final class ExistingApplication {
             .setEncrypt(System.getenv("CLUSTER_KEY"))
             .setTags(Map.of("role", "web", "zone", "a"));
     StorageOptions storage = new StorageOptions().setFile("gossip.db");
-    WebOptions web = new WebOptions().setActions("token").setPort(8081);
+    WebOptions web = new WebOptions().setPort(8081);
     // tag::deploy[]
     return vertx
         .deployVerticle(new StorageVerticle(storage))

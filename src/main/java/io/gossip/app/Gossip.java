@@ -37,8 +37,7 @@ import org.jspecify.annotations.Nullable;
  * the cluster manager runs is shared in the same way, but ends only with Vert.x. If other code
  * undeploys any of the verticles, the next call stops the rest and starts a new member.
  *
- * <p>The dashboard's {@code actions} default to {@code token}. Thread-safe; futures complete on the
- * caller's context.
+ * <p>Thread-safe; futures complete on the caller's context.
  *
  * <h2>Membership events</h2>
  *
@@ -207,7 +206,6 @@ public final class Gossip {
    * apply, except {@code host}, {@code port} and those for TLS.
    *
    * @param path a literal path such as {@code /gossip}
-   * @return fails unless {@code actions} is {@code token} or {@code reading} is {@code login}
    */
   public Future<GossipDashboard> mount(Router router, String path) {
     Context caller = vertx.getOrCreateContext();

@@ -24,7 +24,6 @@ public final class WebOptions {
   private String address = DEFAULT_ADDRESS;
   private String actions = DEFAULT_ACTIONS;
   private String reading = DEFAULT_READING;
-  private boolean actionsChosen;
   private String users;
   private List<String> trustedProxies = List.of();
   private String userHeader;
@@ -46,7 +45,6 @@ public final class WebOptions {
     address = other.address;
     actions = other.actions;
     reading = other.reading;
-    actionsChosen = other.actionsChosen;
     users = other.users;
     trustedProxies = other.trustedProxies;
     userHeader = other.userHeader;
@@ -121,7 +119,6 @@ public final class WebOptions {
               + " find the owner token. Scripts must send that token, or an API token from gossip token");
     }
     actions = OptionRule.oneOf("actions", value, List.of("token", "on", "off"));
-    actionsChosen = true;
     return this;
   }
 
@@ -143,15 +140,6 @@ public final class WebOptions {
 
   public String getReading() {
     return reading;
-  }
-
-  /**
-   * Whether {@code actions} was set, even if to its default.
-   *
-   * @hidden
-   */
-  public boolean actionsChosen() {
-    return actionsChosen;
   }
 
   /**

@@ -213,7 +213,6 @@ final class MonitoredPod {
       assertEquals(200, status(to, to, port, "POST /gossip/api/v1/away", host, origin, ADMIN));
       assertEquals(401, status(to, to, port, events, host));
     }
-    assertEquals(421, status(IPV4, IPV4, port, events, "Host: other.example", ADMIN));
   }
 
   private void awaitOk(int port, String path) throws Exception {

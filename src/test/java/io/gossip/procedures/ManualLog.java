@@ -56,11 +56,13 @@ final class ManualLog {
   private static List<String> comparable(String log) {
     return SpeedLimits.withoutLoadWarnings(log.lines().toList()).stream()
         .filter(line -> !line.startsWith("Picked up JAVA_TOOL_OPTIONS"))
+        .filter(line -> !line.contains("Outside the container, get its token"))
         // These depend on which node is the first to run.
         .filter(line -> !line.matches(".*(Some seeds are missing|No other seed is running).*"))
         .map(line -> line.replaceFirst("^\\[[^]]*] ", ""))
         .map(line -> line.replaceAll("\\S+-vertx-", "web-vertx-"))
         .map(line -> line.replaceFirst("file:\\S+/vertx-gossip", "file:vertx-gossip"))
+        .map(line -> line.replaceFirst("file:\\S+/(gossip-web-\\d+)-\\d+", "file:$1"))
         .map(line -> line.replaceFirst("with \\d other members? known", "with N known"))
         .sorted()
         .toList();

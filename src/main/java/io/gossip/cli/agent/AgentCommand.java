@@ -4,6 +4,7 @@ import io.gossip.bus.NameConflict;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.HomePath;
 import io.gossip.cli.common.SmallVertx;
+import io.gossip.cli.common.Tty;
 import io.gossip.client.GossipClient;
 import io.gossip.config.SettingText;
 import io.gossip.member.Printable;
@@ -22,7 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * {@code gossip agent}: one peer in a process of its own, until SIGTERM or Ctrl-C, which makes it
@@ -44,6 +47,8 @@ public final class AgentCommand implements Callable<Integer> {
 
   /** A slow start is no fault: on a busy machine loading the classes alone takes long. */
   private static final int START_SECONDS = 600;
+
+  @Spec private CommandSpec command;
 
   @Option(
       names = "--name",
@@ -168,11 +173,11 @@ public final class AgentCommand implements Callable<Integer> {
 
   /** Parses the arguments that follow {@code agent}, ignoring the environment of this process. */
   static AgentSettings parse(List<String> arguments) {
-    AgentCommand command = new AgentCommand();
-    new CommandLine(command)
+    AgentCommand agent = new AgentCommand();
+    new CommandLine(agent)
         .setDefaultValueProvider(new EnvironmentDefaults(Map.of()))
         .parseArgs(arguments.toArray(new String[0]));
-    return command.settings(Map.of());
+    return agent.settings(Map.of());
   }
 
   AgentSettings settings(Map<String, String> environment) {
@@ -212,6 +217,11 @@ public final class AgentCommand implements Callable<Integer> {
         Printable.of(peer.name()),
         peer.address(),
         peer.dashboard().map(url -> ", dashboard " + url).orElse(""));
+    if (Tty.interactive()) {
+      // Not through the log, which may be redirected to a file while the output is a terminal.
+      peer.ownerLink()
+          .ifPresent(link -> command.commandLine().getOut().printf("dashboard %s%n", link).flush());
+    }
     // A process without its peer would look alive and serve nobody: whoever supervises it decides.
     NameConflict lost = outvoted.get();
     throw new CommandFailed(

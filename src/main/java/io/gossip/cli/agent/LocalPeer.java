@@ -1,11 +1,11 @@
 package io.gossip.cli.agent;
 
-import io.gossip.cli.common.Tty;
 import io.gossip.composition.Composition;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.GossipVerticle;
 import io.gossip.web.WebOptions;
+import io.gossip.web.WebVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -62,12 +62,14 @@ public final class LocalPeer {
     return gossip.node().address();
   }
 
-  /**
-   * Where a browser finds its dashboard. Who sits at the terminal gets the link that lets him act;
-   * a journal has other readers.
-   */
+  /** Where a browser finds its dashboard. */
   public Optional<String> dashboard() {
-    return parts.webVerticle().map(page -> Tty.interactive() ? page.ownerUrl() : page.url());
+    return parts.webVerticle().map(WebVerticle::url);
+  }
+
+  /** The same with the owner token, which must not be logged. */
+  Optional<String> ownerLink() {
+    return parts.webVerticle().map(WebVerticle::ownerUrl);
   }
 
   private void answerQueries() {

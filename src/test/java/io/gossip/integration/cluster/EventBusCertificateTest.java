@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Owner;
 import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.cli.Console;
@@ -18,8 +19,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -87,13 +86,7 @@ class EventBusCertificateTest {
 
   private String await(Node node, String path, Predicate<String> wanted) throws Exception {
     return Waiting.until(
-        outside,
-        60,
-        () ->
-            http.request(new RequestOptions().setAbsoluteURI(node.web() + path))
-                .compose(request -> request.send().compose(HttpClientResponse::body))
-                .map(Object::toString),
-        wanted);
+        outside, 60, () -> Owner.body(http, node.web() + path).map(Object::toString), wanted);
   }
 
   private String await(Node node, String path, String text) throws Exception {

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Owner;
 import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.cli.Console;
@@ -16,8 +17,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetClient;
 import java.util.ArrayList;
@@ -65,13 +64,7 @@ class EventBusPortTest {
 
   private String await(Node node, String path, Predicate<String> wanted) throws Exception {
     return Waiting.until(
-        outside,
-        60,
-        () ->
-            http.request(new RequestOptions().setAbsoluteURI(node.web() + path))
-                .compose(request -> request.send().compose(HttpClientResponse::body))
-                .map(Object::toString),
-        wanted);
+        outside, 60, () -> Owner.body(http, node.web() + path).map(Object::toString), wanted);
   }
 
   private void assertWarns(Node node, String code, String text, String metric) throws Exception {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnNewestVertx;
+import io.gossip.Owner;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.integration.cluster.config.ConfigFile;
@@ -20,8 +21,6 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.spi.metrics.EventBusMetrics;
 import io.vertx.core.spi.metrics.VertxMetrics;
@@ -174,8 +173,7 @@ class ManagedRelayTest {
           vertx,
           30,
           () ->
-              http.request(HttpMethod.GET, webPort, "127.0.0.1", path)
-                  .compose(request -> request.send().compose(HttpClientResponse::body))
+              Owner.body(http, "http://127.0.0.1:" + webPort + path)
                   .map(Object::toString)
                   .otherwise(Throwable::toString),
           body -> body.contains("\"node-2\""));

@@ -121,7 +121,7 @@ class MemberDataTest {
     within(30, member.data().getLock("report"));
 
     Buffer services =
-        await(LocalHttp.body(member.vertx(), port, "/api/v1/members/node-1/services"));
+        await(LocalHttp.asOwner(member.vertx(), port, "/api/v1/members/node-1/services"));
 
     JsonArray locks = services.toJsonObject().getJsonObject("locks").getJsonArray("items");
     assertThat(locks.getJsonObject(0).getString("name")).isEqualTo("report");

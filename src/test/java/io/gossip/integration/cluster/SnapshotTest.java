@@ -387,8 +387,8 @@ class SnapshotTest {
     fails("Actions are disabled", "decommission", "--web", off);
 
     Site site = Site.on(node, "gossip");
-    assertEquals(401, site.postJson("/api/v1/snapshot", "{}").status());
-    assertEquals(401, site.postJson("/api/v1/decommission", "{}").status());
+    assertEquals(401, site.anonymous().postJson("/api/v1/snapshot", "{}").status());
+    assertEquals(401, site.anonymous().postJson("/api/v1/decommission", "{}").status());
     succeeds("snapshot", "save", path("backup"), "--web", web(node));
     Waiting.until(
         node,

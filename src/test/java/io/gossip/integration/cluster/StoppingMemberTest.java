@@ -3,6 +3,7 @@ package io.gossip.integration.cluster;
 import static io.gossip.Futures.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.LocalHttp;
 import io.gossip.app.Gossip;
 import io.gossip.client.GossipClient;
 import io.gossip.health.Finding;
@@ -51,7 +52,9 @@ class StoppingMemberTest {
     within(30, stopping.future());
 
     assertThat(within(30, checks.ready(web.getPort()))).isEqualTo(503);
-    Health health = Health.ofJson(within(30, checks.get(web.getPort(), "/health")).body());
+    Health health =
+        Health.ofJson(
+            within(30, LocalHttp.asOwner(checks.vertx, web.getPort(), "/health")).toJsonObject());
     assertThat(health.status()).isEqualTo(Severity.NOTICE);
     assertThat(health.findings()).map(Finding::code).containsExactly("stopping");
     GossipClient client = GossipClient.create(application);

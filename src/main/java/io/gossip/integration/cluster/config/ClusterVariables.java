@@ -170,11 +170,7 @@ public final class ClusterVariables {
   }
 
   private void mergeWeb(JsonObject fields) {
-    JsonObject base = webOptions().toJson();
-    if (!webOptions().actionsChosen()) {
-      base.remove("actions"); // Its default depends on who starts the dashboard.
-    }
-    options.setWeb(new WebOptions(base.mergeIn(fields)));
+    options.setWeb(new WebOptions(webOptions().toJson().mergeIn(fields)));
   }
 
   private WebOptions webOptions() {
