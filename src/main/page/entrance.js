@@ -1,6 +1,5 @@
 // The form that replaces the dashboard when reading requires a login or the owner token.
 import { h, onMounted, reactive, ref } from "./lib/vue.js";
-import { balancer } from "./delivery.js";
 import { Login, Unlock } from "./login.js";
 import { locked, session, tokenRefused } from "./session.js";
 
@@ -60,7 +59,7 @@ const Balanced = () => h("p", { class: "notice" }, [
 
 export const Entrance = () => h("main", h("section", { class: "entrance act", "aria-labelledby": "entrance-title" }, [
   h("h2", { id: "entrance-title" }, session.login ? "Log in" : locked() ? Unlock.label : "Authentication required"),
-  balancer.noticed && (session.login || locked()) ? Balanced() : null,
+  session.refusedBySeveral && (session.login || locked()) ? Balanced() : null,
   session.login ? h(LoginForm) : locked() ? null : Denied(),
   locked() || tokenRefused() ? [h("p", Unlock.about()), h(TokenForm)] : null,
 ]));

@@ -26,7 +26,7 @@ export const Login = {
 };
 
 /** Behind a load balancer, a client that may not read cannot know whose token file was named. */
-const anyMember = () => balancer.noticed && !session.member.name;
+const anyMember = () => session.refusedBySeveral;
 const host = () => anyMember() ? "any member's host" : session.member.name ? `the host of ${session.member.name}` : "the peer's host";
 
 const quoted = (path) => /\s/.test(path) ? `"${path}"` : path;
@@ -38,7 +38,7 @@ function command() {
   return !containerExec ? cat : `${containerExec} ${anyMember() ? `sh -c '${cat}'` : cat}`;
 }
 
-const why = () => tokenRefused() && !balancer.noticed
+const why = () => tokenRefused() && !(session.mayRead ? balancer.noticed : anyMember())
   ? "The token in this browser is not valid. The peer creates a new one each time it starts."
   : "The owner token proves that you run this peer.";
 

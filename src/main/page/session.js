@@ -11,7 +11,7 @@ const SOLE_SERVER_RESPONSES = 6;
 
 export const LOGIN_ENDED = "Your login has ended or was not accepted. Reload the page to log in again. Behind a load balancer, every member must accept the login.";
 
-const NOBODY = { user: "", role: "", reason: "", allowed: false, login: false, owner: true, tokenFile: "", containerExec: "", linkLogged: false, mayRead: true };
+const NOBODY = { user: "", role: "", reason: "", allowed: false, login: false, owner: true, tokenFile: "", containerExec: "", linkLogged: false, mayRead: true, refusedBySeveral: false };
 
 /** `member` has sent this answer, and the page follows it. Its clock is about `clockOffset` milliseconds ahead of the browser's. */
 export const session = reactive({ ...NOBODY, member: ANY_MEMBER, clockOffset: 0, known: false, actions: "", reading: "open" });
@@ -125,7 +125,8 @@ async function findSession() {
     }
     answer = await sessionAt(ANY_MEMBER).catch(() => answer);
   }
-  return answer;
+  // Not balancer.noticed, which the remaining requests for a restarted member would set again.
+  return { ...answer, refusedBySeveral: !answer.mayRead && servers.size > 1 };
 }
 
 let latest = Promise.resolve();
