@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LocalHttp;
 import io.gossip.OnNewestVertx;
-import io.gossip.Owner;
 import io.gossip.Slow;
 import io.gossip.client.Leadership;
 import io.gossip.integration.cluster.GossipClusterManager;
@@ -15,7 +15,6 @@ import io.gossip.interop.LoopbackPorts;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.Waiting;
 import io.gossip.web.WebOptions;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
@@ -28,7 +27,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -146,19 +144,13 @@ class ClusteringTest {
     GossipClusterOptions clusterOptions = managers.options();
     clusterOptions.setGossip(clusterOptions.getGossip().setStorage(true));
     started.add(Clustering.withDashboard(clusterOptions, store, port).await(20, TimeUnit.SECONDS));
-    HttpRequest request =
-        Owner.request("http://127.0.0.1:" + port + "/api/v1/members")
-            .timeout(Duration.ofSeconds(10))
-            .build();
-    HttpClient http = HttpClient.newHttpClient();
     String answer =
         Waiting.until(
             started.get(0),
             20,
             () ->
-                Future.fromCompletionStage(
-                        http.sendAsync(request, HttpResponse.BodyHandlers.ofString()))
-                    .map(HttpResponse::body)
+                LocalHttp.asOwner(started.get(0), port, "/api/v1/members")
+                    .map(Object::toString)
                     .otherwise(""),
             body -> !body.isEmpty());
     assertEquals(2, new JsonObject(answer).getJsonArray("members").size());

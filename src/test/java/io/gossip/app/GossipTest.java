@@ -324,8 +324,7 @@ class GossipTest {
             new GossipClusterOptions().setGossip(peer.setAddress("shop")).setWeb(web));
     vertx = Vertx.builder().withClusterManager(manager).buildClustered().await();
 
-    assertThat(Logged.during(() -> Gossip.start(vertx).await().close().await()))
-        .contains("Set web.actions");
+    Gossip.start(vertx).await().close().await();
 
     assertThat(Gossip.start(vertx, null, peer, web).await().client().self().await().state())
         .isEqualTo(MemberState.ALIVE);

@@ -120,7 +120,7 @@ final class DefaultMember implements AutoCloseable {
     Future<?> started =
         switch (entry) {
           case VERTICLE -> vertx.deployVerticle(new WebVerticle(web));
-          case START -> fourTimes(vertx, context -> Gossip.start(vertx, null, peer, web));
+          case START -> fourTimes(vertx, () -> Gossip.start(vertx, null, peer, web));
           case CREATE ->
               serve(
                   vertx,
@@ -152,7 +152,7 @@ final class DefaultMember implements AutoCloseable {
   private static Future<String> serve(Vertx vertx, int port, Function<Router, Future<?>> mount) {
     return fourTimes(
         vertx,
-        context -> {
+        () -> {
           Router router = Router.router(vertx);
           return mount
               .apply(router)
@@ -162,8 +162,8 @@ final class DefaultMember implements AutoCloseable {
         });
   }
 
-  private static Future<String> fourTimes(Vertx vertx, Deployable instance) {
-    Supplier<Deployable> instances = () -> instance::deploy;
+  private static Future<String> fourTimes(Vertx vertx, Supplier<Future<?>> start) {
+    Supplier<Deployable> instances = () -> context -> start.get();
     return vertx.deployVerticle(instances, new DeploymentOptions().setInstances(4));
   }
 }

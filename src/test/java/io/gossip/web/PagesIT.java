@@ -170,8 +170,8 @@ class PagesIT extends NineOnThePage {
     assertThat(look.find(".picture [data-member]")).hasCount(9);
     site.postJson("/api/v1/tags", "{\"tags\":{\"role\":\"web\"}}");
     String[] elsewhere = {"content-type", "application/json", "origin", "https://evil.example"};
-    site.post("/api/v1/leave", "{}", elsewhere);
-    site.post("/api/v1/leave", "{}", elsewhere);
+    site.anonymous().post("/api/v1/leave", "{}", elsewhere);
+    site.anonymous().post("/api/v1/leave", "{}", elsewhere);
     peer.says(new JsonObject("{\"name\":\"deploy\",\"payload\":\"djI=\",\"lamport\":3}"));
     assertThat(look.find(".event[data-type='user-event']")).hasCount(1);
     changes("api-5", MemberEventType.SUSPECT, MemberState.SUSPECT, "", 0);

@@ -124,7 +124,7 @@ final class RestPage {
       With xref:dashboard.adoc#mount[the application's login], the server ends each stream regularly, and the client must resume it.
 
       ----
-      $ curl -sN -H 'accept: text/event-stream' http://127.0.0.1:8080/api/v1/events
+      $ curl -sN -H "Authorization: Bearer $TOKEN" -H 'accept: text/event-stream' http://127.0.0.1:8080/api/v1/events
       ----
 
       With the same `Accept` header, `POST /api/v1/query` streams results as they arrive: an `ack` event (body `query-ack`)

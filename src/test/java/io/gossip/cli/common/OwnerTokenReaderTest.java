@@ -1,9 +1,13 @@
 package io.gossip.cli.common;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NeedsPosix;
 import io.gossip.member.HostAndPort;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +32,19 @@ class OwnerTokenReaderTest {
     for (String host : List.of("127.0.0.1", "localhost", "::1")) {
       assertEquals(
           Optional.of(TOKEN), OwnerTokenReader.read(file, new HostAndPort(host, 8080)), host);
+    }
+  }
+
+  @Test
+  void everyAddressOfThisMachineCounts() throws Exception {
+    for (InetAddress own :
+        NetworkInterface.networkInterfaces()
+            .flatMap(NetworkInterface::inetAddresses)
+            .filter(Inet4Address.class::isInstance)
+            .toList()) {
+      assertTrue(
+          OwnerTokenReader.onThisMachine(new HostAndPort(own.getHostAddress(), 8080)),
+          own.toString());
     }
   }
 
