@@ -110,7 +110,7 @@ public final class GossipNode {
   /**
    * Creates a node without starting it.
    *
-   * @throws IllegalArgumentException if two options conflict, or an address is not on loopback and
+   * @throws IllegalArgumentException if two options conflict, or an address is not a loopback address and
    *     {@code encrypt} is not set
    */
   public GossipNode(Vertx vertx, GossipOptions options, NodeListener listener) {

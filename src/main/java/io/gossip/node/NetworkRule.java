@@ -77,7 +77,7 @@ final class NetworkRule {
     return options.mayUseNetwork() || Loopback.is(host)
         ? Optional.empty()
         : Optional.of(
-            "%s %s is not on loopback, and the option encrypt is not set. %s"
+            "%s %s is not a loopback address, and the option encrypt is not set. %s"
                 .formatted(subject, Printable.of(OptionRule.shown(host)), REMEDIES));
   }
 }

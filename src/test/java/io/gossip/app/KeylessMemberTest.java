@@ -44,7 +44,7 @@ class KeylessMemberTest {
     GossipOptions options = new GossipOptions().setPort(0).setSeeds(List.of("192.0.2.1"));
 
     assertThatThrownBy(() -> await(start(entry, options)))
-        .hasMessageStartingWith("The seed 192.0.2.1 is not on loopback")
+        .hasMessageStartingWith("The seed 192.0.2.1 is not a loopback address")
         .hasMessageContainingAll("encrypt", "gossip keygen", "none");
     assertThat(vertx.deploymentIDs()).isEmpty();
   }

@@ -58,7 +58,7 @@ class NetworkRuleTest {
   void anAddressBeyondLoopbackNeedsAKeyOrNone(String fields, String subject) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node(options(fields)))
-        .withMessageStartingWith(subject + " is not on loopback")
+        .withMessageStartingWith(subject + " is not a loopback address")
         .withMessageContainingAll("encrypt", "gossip keygen", "none")
         .satisfies(refusal -> assertThat(refusal.getMessage()).hasSizeLessThan(FOUR_LINES));
 
@@ -87,7 +87,7 @@ class NetworkRuleTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node(new GossipOptions().setSeeds(List.of(key))))
-        .withMessageContaining("is not on loopback")
+        .withMessageContaining("is not a loopback address")
         .withMessageNotContaining(key);
   }
 
@@ -142,7 +142,7 @@ class NetworkRuleTest {
 
     assertThat(await(keyless.join(new HostAndPort("127.0.0.1", plain.actualPort())))).isEmpty();
     assertThat(await(keyless.join(new HostAndPort("other.invalid", 7946))))
-        .startsWith("The address other.invalid is not on loopback");
+        .startsWith("The address other.invalid is not a loopback address");
   }
 
   @ParameterizedTest
@@ -151,7 +151,7 @@ class NetworkRuleTest {
     Remembered stored = new Remembered("a", 2, List.of(SampleMembers.plain("b", state, 1)));
 
     assertThatThrownBy(() -> await(node(options("")).start(stored)))
-        .hasMessageStartingWith("The stored member at 10.0.0.1 is not on loopback")
+        .hasMessageStartingWith("The stored member at 10.0.0.1 is not a loopback address")
         .hasMessageContainingAll("gossip keygen", "none", "new store")
         .satisfies(refusal -> assertThat(refusal.getMessage()).hasSizeLessThan(FOUR_LINES));
   }

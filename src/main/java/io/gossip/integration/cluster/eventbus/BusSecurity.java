@@ -75,7 +75,7 @@ public final class BusSecurity {
     if (flaw.isPresent() && host.isPresent()) {
       throw new IllegalArgumentException(
           """
-          The event bus host %s is not on loopback, and %s.
+          The event bus host %s is not a loopback address, and %s.
           Set tlsCertificate, tlsKey and tlsAuthorities in the section eventBus, for mutual TLS on all nodes.
           Or set plain: true there, which lets any host send messages. Nodes with and without TLS cannot
           exchange messages, so a rolling update of a cluster without TLS needs eventBus.plain.\

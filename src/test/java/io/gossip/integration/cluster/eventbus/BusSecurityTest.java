@@ -32,7 +32,7 @@ class BusSecurityTest {
           | | |
           KEY, 'host':'127.0.0.1' | | |
           KEY | | 'host':'localhost' |
-          KEY | | | 0.0.0.0 is not on loopback, and the bus has no TLS
+          KEY | | | 0.0.0.0 is not a loopback address, and the bus has no TLS
           'keyring':'keys' | | | 0.0.0.0 is not
           KEY, 'host':'::1', 'advertiseHost':'192.0.2.1' | | | 192.0.2.1 is not
           KEY, 'host':'::1', 'advertiseHost':'192.0.2.1' | | 'clusterPublicHost':'::1' |
