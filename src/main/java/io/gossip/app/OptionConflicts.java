@@ -2,6 +2,7 @@ package io.gossip.app;
 
 import io.gossip.bus.OptionRule;
 import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;
 import io.vertx.core.json.JsonObject;
@@ -38,12 +39,13 @@ final class OptionConflicts {
     json.fieldNames()
         .removeIf(
             field -> raft ? !UnusedSettings.used(running, field) : !field.equals("sharedData"));
+    GossipOptions gossip = configuration.options().getGossip();
     StorageOptions storage = configuration.options().getStorage();
     WebOptions web = DashboardOptions.ownPort(configuration);
     return json.put(
             "storage",
             storage == null ? null : storage.toJson().put("address", configuration.address()))
-        .put("gossip", configuration.options().getGossip().toJson())
+        .put("gossip", gossip.toJson().put("host", gossip.getHost()))
         .put("web", web == null ? null : web.toJson());
   }
 

@@ -80,14 +80,12 @@ final class SharedMembers implements Shareable {
       return Future.succeededFuture(fake.get());
     }
     return once(
-            JsonObject.of("options", options.toJson()),
-            caller,
-            () -> {
-              ClusterVariables.warnIfIgnored(options, System.getenv(), "Gossip.start(vertx)");
-              return Configuration.of(options);
-            })
-        // Options that are equal as JSON can differ in whether web.actions was chosen.
-        .map(first -> Configuration.of(options, first.source()));
+        JsonObject.of("options", options.toJson()),
+        caller,
+        () -> {
+          ClusterVariables.warnIfIgnored(options, System.getenv(), "Gossip.start(vertx)");
+          return Configuration.of(options);
+        });
   }
 
   /**

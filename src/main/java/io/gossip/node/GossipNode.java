@@ -110,8 +110,8 @@ public final class GossipNode {
   /**
    * Creates a node without starting it.
    *
-   * @throws IllegalArgumentException if two options conflict, or an address is not a loopback address and
-   *     {@code encrypt} is not set
+   * @throws IllegalArgumentException if two options conflict, or an address is not a loopback
+   *     address and {@code encrypt} is not set
    */
   public GossipNode(Vertx vertx, GossipOptions options, NodeListener listener) {
     this(vertx, options, listener, UserState.NONE);

@@ -131,6 +131,14 @@ class SharedDataOptionTest {
   }
 
   @Test
+  void theDefaultHostAgreesWithTheSameHostWrittenOut() throws Exception {
+    await(Gossip.start(vertx, config("")));
+    peer.remove("host");
+
+    assertThat(await(Gossip.start(vertx, config("")))).isNotNull();
+  }
+
+  @Test
   void withoutTheOptionCallersNeedNotAgreeOnItsSettings() throws Exception {
     await(Gossip.start(vertx, config("`expectNodes`: 2")));
 

@@ -40,17 +40,12 @@ public record Configuration(
   /** Wraps options that were set in code. Blocks, to look for files that they replace. */
   public static Configuration of(GossipClusterOptions options) {
     List<String> unread = new UnreadFiles(CODE, options.toJson(), options).warnings();
-    return of(options, new OptionSource(CODE, unread));
-  }
-
-  /** Wraps options that were set in code, and whose source is already known. */
-  public static Configuration of(GossipClusterOptions options, OptionSource source) {
     return new Configuration(
         options,
         changedNodeFields(options),
         () -> Objects.requireNonNullElseGet(options.getWeb(), WebOptions::new),
         true,
-        source,
+        new OptionSource(CODE, unread),
         null);
   }
 
