@@ -70,6 +70,20 @@ class OrdersTest {
   }
 
   @Test
+  @Slow
+  void theLaptopFileStartsFourInstancesOnLoopback() throws Exception {
+    String yaml = Files.readString(Path.of("conf/laptop/vertx-gossip.yaml")) + "gossip: {port: 0}";
+    System.setProperty(
+        FILE_PROPERTY, Files.writeString(folder.resolve("laptop.yaml"), yaml).toString());
+    Vertx vertx = newVertx();
+    vertx.deployVerticle(Orders::new, new DeploymentOptions().setInstances(4)).await(30, SECONDS);
+
+    assertThat(order(vertx, "ada")).isEqualTo(1);
+    Gossip gossip = Gossip.start(vertx).await(30, SECONDS);
+    assertThat(gossip.client().self().await(30, SECONDS).address().host()).isEqualTo("127.0.0.1");
+  }
+
+  @Test
   void anOrderFailsWhileTheQuorumIsLost() throws Exception {
     Vertx vertx = newVertx();
     // tag::fake[]
