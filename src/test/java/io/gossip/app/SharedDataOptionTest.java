@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -110,14 +111,15 @@ class SharedDataOptionTest {
     GossipClusterOptions options = new GossipClusterOptions().setSharedData("memory");
     options.setExpectNodes(1).getGossip().setPort(LoopbackPorts.next());
     Set<Long> numbers = ConcurrentHashMap.newKeySet();
-    Deployable counting =
-        context ->
-            Gossip.start(vertx, options)
-                .compose(gossip -> gossip.sharedData().getCounter("orders"))
-                .compose(Counter::incrementAndGet)
-                .onSuccess(numbers::add);
+    Supplier<Deployable> counting =
+        () ->
+            context ->
+                Gossip.start(vertx, options)
+                    .compose(gossip -> gossip.sharedData().getCounter("orders"))
+                    .compose(Counter::incrementAndGet)
+                    .onSuccess(numbers::add);
 
-    await(vertx.deployVerticle(() -> counting::deploy, new DeploymentOptions().setInstances(4)));
+    await(vertx.deployVerticle(counting, new DeploymentOptions().setInstances(4)));
 
     assertThat(numbers).containsExactlyInAnyOrder(1L, 2L, 3L, 4L);
   }
