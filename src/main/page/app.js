@@ -144,10 +144,8 @@ const App = {
     h("footer", [
       "This is one peer's view of the cluster; other members may differ. ",
       h("a", { href: "docs/dashboard.html" }, "Documentation"),
-      ". JSON API: ",
-      h("a", { href: "api/v1/members" }, "members"),
       ", ",
-      h("a", { href: "api/v1/events" }, "events"),
+      h("a", { href: "docs/rest.html" }, "HTTP API"),
       ".",
     ]),
   ]),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import io.vertx.core.json.JsonObject;
@@ -80,6 +81,21 @@ class OwnerLinkIT extends InTheBrowser {
       assertThat(tab.locator(MEMBER)).hasCount(1);
       look.page.bringToFront();
       assertThat(look.find(MEMBER)).hasCount(1);
+    }
+  }
+
+  /** A browser sends no token when it follows a link. */
+  @Test
+  void theLinksOfThePageOpen() throws Exception {
+    String link = start();
+    try (Dashboard look = browser()) {
+      look.page.navigate(link);
+      assertThat(look.find(MEMBER)).hasCount(1);
+      assertThat(look.find("footer a")).hasCount(2);
+      for (Locator each : look.find("a[href]").all()) {
+        String target = (String) each.evaluate("link => link.href");
+        assertEquals(200, look.page.request().get(target).status(), target);
+      }
     }
   }
 
