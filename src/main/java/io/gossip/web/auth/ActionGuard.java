@@ -12,6 +12,7 @@ import io.vertx.ext.web.handler.SecurityPolicyHandler;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -189,11 +190,17 @@ public final class ActionGuard {
     return owner != null && owner.linkLogged();
   }
 
-  /** What proves to be that user, if that is asked. */
+  /**
+   * The file with the owner token. It does not wait for a disk that hangs, because a client needs
+   * the token to read the finding about that disk.
+   */
   Future<Optional<Path>> tokenFile(RoutingContext rc) {
     return owner == null
         ? Future.succeededFuture(Optional.empty())
-        : Workers.FILES.run(rc.vertx(), () -> owner.file(rc.request().localAddress().port()));
+        : Workers.FILES
+            .run(rc.vertx(), () -> owner.file(rc.request().localAddress().port()))
+            .timeout(1, TimeUnit.SECONDS)
+            .otherwise(late -> owner.lastFile());
   }
 
   /** Whether the request has the owner token. */

@@ -38,7 +38,7 @@ public final class OwnerToken {
   private final @Nullable String exec;
   private String addressDigits = "";
   private String prefix = "";
-  private @Nullable Path file;
+  private volatile @Nullable Path file;
   private volatile @Nullable Path page;
   private boolean removed;
 
@@ -128,6 +128,11 @@ public final class OwnerToken {
       prefix = wanted;
       file = files.replace(prefix, ".token", text + "\n").orElse(null);
     }
+    return Optional.ofNullable(file);
+  }
+
+  /** The file that was written last, which may have been deleted since. */
+  Optional<Path> lastFile() {
     return Optional.ofNullable(file);
   }
 
