@@ -1,6 +1,7 @@
 package io.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -81,6 +82,10 @@ class PagesIT {
           "(?ms)^(\\[source,(?:sh|shell|bash|console)[^\\n]*\\]\\n)?----\\n(.*?)^----$");
 
   private final List<Process> running = new ArrayList<>();
+
+  /** Each command has its own shell, which first repeats these. */
+  private final StringBuilder assignments = new StringBuilder();
+
   private long network;
   @TempDir private Path folder;
 
@@ -206,17 +211,23 @@ class PagesIT {
   }
 
   private void carryOut(String command) throws Exception {
+    if (command.matches("\\w+=\\$\\(.*\\)")) {
+      assignments.append(command).append('\n');
+      return;
+    }
     Stream.of("curl", "sqlite3").filter(command::startsWith).forEach(InstalledProgram::assume);
     boolean lasting = LASTING.matcher(command).find();
     List<String> words = new ArrayList<>();
     words.addAll(List.of("nsenter", "-t", String.valueOf(network), "-n"));
-    words.addAll(List.of("bash", "-c", command));
+    words.addAll(List.of("bash", "-c", assignments + command));
     Path said = folder.resolve("said-" + running.size());
     Process process = begin(said, words);
     if (lasting) {
       await(said, process, output -> !output.isBlank() && output.contains(sign(command)), command);
     } else {
       assertDoesNotThrow(() -> Processes.awaitSuccess(process, PATIENCE_SECONDS, said), command);
+      // curl also succeeds if its request is refused.
+      assertFalse(Files.readString(said).contains("\"status\":401"), command);
     }
   }
 
