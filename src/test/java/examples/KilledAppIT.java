@@ -91,10 +91,10 @@ class KilledAppIT {
   }
 
   private static String page(String portAndPath) throws IOException {
-    var http = URI.create("http://127.0.0.1:" + portAndPath).toURL().openConnection(Proxy.NO_PROXY);
+    URI url = URI.create("http://127.0.0.1:" + portAndPath);
+    var http = url.toURL().openConnection(Proxy.NO_PROXY);
     http.setReadTimeout(30_000);
-    http.setRequestProperty(
-        "authorization", Owner.authorization("http://127.0.0.1:" + portAndPath));
+    http.setRequestProperty("authorization", Owner.authorization(url.resolve("/api/").toString()));
     try (InputStream in = http.getInputStream()) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }

@@ -192,7 +192,10 @@ class ConsulIT {
 
   /** Returns the JSON body, or {@code empty} while the server is starting. */
   private String get(String url, String empty) throws Exception {
-    List<String> command = Owner.curl(curl.toString(), url).command();
+    List<String> command =
+        url.startsWith(CONSUL_API)
+            ? List.of(curl.toString(), "-s", "-m", "20", "--noproxy", "*", url)
+            : Owner.curl(curl.toString(), url).command();
     return Optional.of(network.run(command).output())
         .filter(body -> body.startsWith(empty.substring(0, 1)))
         .orElse(empty);

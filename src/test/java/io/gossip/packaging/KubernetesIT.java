@@ -297,7 +297,7 @@ class KubernetesIT {
   void theRolloutReplacesOnlyTheOutdatedPodsOfItsStatefulSet() throws Exception {
     String rollout = "deploy/kubernetes/clustered/rollout.sh orders";
     applyRelease("upgrade", "clustered/statefulset.yaml");
-    await(ORDERS, () -> names("upgrade", "pods"));
+    await(ORDERS, () -> names("upgrade", "pods -l app.kubernetes.io/name=orders"));
     setReady(true, "orders-0", "orders-1", "orders-2");
 
     kubectl("patch statefulset orders -p 'spec: {updateStrategy: {type: RollingUpdate}}'");

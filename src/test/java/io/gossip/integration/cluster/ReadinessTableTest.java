@@ -144,7 +144,12 @@ class ReadinessTableTest {
     List<String> named =
         seeds.stream().map(seed -> seed.equals(SELF) ? "127.0.0.1:" + port : seed).toList();
     return new GossipClusterOptions()
-        .setGossip(new GossipOptions().setHost("127.0.0.1").setPort(port).setSeeds(named));
+        .setGossip(
+            new GossipOptions()
+                .setHost("127.0.0.1")
+                .setPort(port)
+                .setSeeds(named)
+                .setEncrypt(GossipOptions.NO_ENCRYPTION));
   }
 
   private void startSeed(int port, String... seeds) {
