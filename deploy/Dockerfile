@@ -1,7 +1,6 @@
 # Build the jar with ./mvnw package, then the image (BuildKit reads Dockerfile.dockerignore):
 #   docker build -f deploy/Dockerfile -t vertx-gossip .
-# Uses Java 21 because Temurin 17 has no Alpine image for ARM.
-FROM eclipse-temurin:21-jre-alpine
+FROM eclipse-temurin:25-jre-alpine
 
 RUN addgroup -S -g 10001 gossip && adduser -S -D -H -u 10001 -G gossip gossip \
     && mkdir /data && chown gossip:gossip /data

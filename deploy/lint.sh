@@ -39,7 +39,7 @@ checked() { # checked NAME OPTIONS FILE...: compiles the files only for the warn
   done
   mkdir -p "$out/$name"
   javac "${opened[@]}" "${jvm[@]}" -d "$out/$name" \
-    --release 17 -parameters -proc:none -implicit:none -Xmaxerrs 1000 -Xmaxwarns 1000 \
+    --release 25 -parameters -proc:none -implicit:none -Xmaxerrs 1000 -Xmaxwarns 1000 \
     -Xlint:all,-processing,-serial,-classfile,-options,-path -Werror \
     -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true \
     "-Xplugin:ErrorProne $unneeded$options" -processorpath "$checkers" \
@@ -85,7 +85,7 @@ for name in bench fuzz; do
   tool "$name" ${tools[@]+"${tools[@]}"} || wrong=1
 done
 if [ $# = 0 ]; then # Nothing else in CI compiles the older benchmarks.
-  grep '^src/bench/' deploy/lint-older.txt | xargs -r javac "${jvm[@]}" -d "$out/bench" --release 17 -proc:none \
+  grep '^src/bench/' deploy/lint-older.txt | xargs -r javac "${jvm[@]}" -d "$out/bench" --release 25 -proc:none \
     -cp "target/classes:target/test-classes:$(src/build/classpath.sh src/bench/pom.xml)" || wrong=1
 fi
 wait "$tests_pid" || wrong=1

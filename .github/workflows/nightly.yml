@@ -33,7 +33,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       # Each run takes the next 2,000 seeds, above those that other checks use. A rerun repeats them.
       - run: >
@@ -49,7 +49,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: >
           ./mvnw -B -ntp test -DargLine= -Dtest=RandomFaultsTest -Dlong

@@ -24,17 +24,17 @@ jobs:
       - run: |
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends \
-            bzip2 ca-certificates curl git openjdk-17-jdk-headless procps unzip
+            bzip2 ca-certificates curl git procps unzip
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # Some tests compile the latest release.
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
-      - if: inputs.suite == 'platforms'
-        run: |
-          micromamba create -y -q -p /opt/jdk-25 -c conda-forge --override-channels openjdk=25
-          ln -s /opt/jdk-25/lib/jvm /usr/lib/jvm/jdk-25
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       - run: |
           git config --global --add safe.directory "$PWD"
           deploy/test.sh --install --suite "$SUITE" --seed "$SEED"

@@ -20,7 +20,7 @@ policy=$root/usr/sbin/policy-rc.d
 conda=$PWD/target/conda
 PATH=$PATH:$root/usr/sbin:$conda/bin
 platform=''
-[ "$scope" != windows ] || conda=$PWD/target/windows/jdk platform=--platform=win-64 pinned=(openjdk=17.0.18)
+[ "$scope" != windows ] || conda=$PWD/target/windows/jdk platform=--platform=win-64 pinned=(openjdk=25.0.2)
 
 found() { # found PROGRAM...: at least one is installed
   local program

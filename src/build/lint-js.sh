@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Checks the dashboard's modules with ESLint's recommended rules, and their JSDoc types with TypeScript.
 # Older modules opt out of the type check with @ts-nocheck; new ones must not.
-# Needs Node.js 20.19 or later, and installs both tools into target/eslint.
+# Needs Node.js 26 or later, and installs both tools into target/eslint.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 tool=target/eslint

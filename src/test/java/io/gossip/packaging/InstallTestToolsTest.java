@@ -73,7 +73,7 @@ class InstallTestToolsTest {
     assertThat(sandbox.calls("micromamba"))
         .singleElement()
         .asString()
-        .matches(".*/target/windows/jdk --platform=win-64 -c conda-forge .* openjdk=17[0-9.]+");
+        .matches(".*/target/windows/jdk --platform=win-64 -c conda-forge .* openjdk=25[0-9.]+");
   }
 
   @Test
