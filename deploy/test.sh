@@ -179,6 +179,7 @@ platform_stages() {
   stage 'Quick tests on the newest Vert.x' quick_tests surefire:test -Pnewest-vertx
   stage 'Slow tests on the newest Vert.x' tests test '' surefire:test -Pnewest-vertx \
     '-Dgroups=io.gossip.Slow & newest-vertx' -Dfull $namespaces
+  stage 'Jackson 3' tests test '' surefire:test -Pnewest-vertx,jackson3 $namespaces
   version=$(java -XshowSettings:properties -version 2>&1 | sed -n 's/.*java.specification.version = //p')
   jdks=$(jdks_above "${version%%.*}")
   [ -n "$jdks" ] || record skipped 'Newer JDKs' 'needs a newer JDK in /usr/lib/jvm'
@@ -188,12 +189,6 @@ platform_stages() {
       'io.gossip.bus.*Test,GossipVerticleTest,SharedStateTest,NativeTransportTest,BusyThreadsTest' surefire:test "-Djvm=$home/bin/java"
     stage "Integration tests on Java $version" integration_tests DemoIT,LauncherIT,HttpClientIT "-Djvm=$home/bin/java"
   done <<<"$jdks"
-  read -r version home < <(jdks_above 20 | tail -n 1) || true
-  if [ -n "$home" ]; then
-    stage 'Jackson 3' tests test '' surefire:test -Pnewest-vertx,jackson3 "-Dtest.java.home=$home" $namespaces
-  else
-    record skipped 'Jackson 3' 'needs JDK 21 or later in /usr/lib/jvm'
-  fi
 }
 
 under_wine() { # under_wine CLASSES ARGUMENT...: like tests, with classes or packages

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class GoExpression {
   public static final int MAX_EMPTY_WAYS = 16;
 
-  /** Go's word characters are ASCII only, which those of {@code \b} before Java 19 are not. */
+  /** Go's word characters are ASCII only, but Java's {@code \b} also counts combining marks. */
   private static final String WORD_EDGE = "(?:(?<=\\w)(?!\\w)|(?<!\\w)(?=\\w))";
 
   private static final String NO_WORD_EDGE = "(?:(?<=\\w)(?=\\w)|(?<!\\w)(?!\\w))";

@@ -83,7 +83,7 @@ public final class Ed25519 implements Signer {
 
   private static IllegalStateException missing(GeneralSecurityException e) {
     return new IllegalStateException(
-        "signed needs the Ed25519 algorithm, which this JVM does not have; add the module jdk.crypto.ec to the Java runtime",
+        "signed needs the Ed25519 algorithm, which no security provider of this JVM offers",
         e);
   }
 

@@ -2,7 +2,6 @@ package io.gossip.isolation;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.LocalHttp;
 import io.gossip.OnNewestVertx;
@@ -70,9 +69,6 @@ class BusyThreadsTest {
   @ParameterizedTest
   @EnumSource(names = {"WORKER", "VIRTUAL_THREAD"})
   void otherThreadingModelsWorkToo(ThreadingModel model) throws Exception {
-    assumeTrue(
-        model == ThreadingModel.WORKER || Runtime.version().feature() >= 21,
-        "virtual threads need Java 21");
     checkRestart(new DeploymentOptions().setThreadingModel(model).setWorkerPoolName("verticles"));
   }
 

@@ -12,32 +12,19 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/**
- * The user's terminal. {@link System#console} does not detect it reliably: up to Java 21 it is
- * missing if the output is redirected, and from Java 22 it may exist without a terminal.
- */
+/** The user's terminal. {@link System#console} is missing if the output is redirected. */
 public final class Tty {
   private static final File DEVICE = new File("/dev/tty");
 
   private Tty() {}
 
-  /** Up to Java 21, the console is null without a terminal. */
-  @SuppressWarnings("SystemConsoleNull") // interactive() checks newer versions
   private static Optional<Console> console() {
     return Optional.ofNullable(System.console());
   }
 
   /** Whether both input and output are a terminal. */
   public static boolean interactive() {
-    Optional<Console> console = console();
-    if (console.isEmpty()) {
-      return false;
-    }
-    try {
-      return (boolean) Console.class.getMethod("isTerminal").invoke(console.get());
-    } catch (ReflectiveOperationException e) {
-      return true; // Before Java 22, a console implies a terminal.
-    }
+    return console().filter(Console::isTerminal).isPresent();
   }
 
   /** Whether the input comes from a terminal, wherever the output goes. */

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.OnNewestVertx;
 import io.gossip.Slow;
@@ -296,9 +295,6 @@ class RequestPathTest {
     "FAKE, WORKER"
   })
   void callersAndHandlersStayOnTheirContexts(Setup setup, ThreadingModel model) throws Exception {
-    assumeTrue(
-        model != ThreadingModel.VIRTUAL_THREAD || Runtime.version().feature() >= 21,
-        "virtual threads need Java 21");
     start(setup);
     List<Context> handled = new CopyOnWriteArrayList<>();
     Context handler = deploy(receiver, model);
