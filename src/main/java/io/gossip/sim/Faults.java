@@ -39,36 +39,28 @@ final class Faults {
     sim.after(fault.atMillis(), () -> happen(fault));
   }
 
-  /** A chain of tests, as Java 17 cannot switch over a sealed type. */
   private void happen(Fault fault) {
-    if (fault instanceof Fault.Kill kill) {
+    switch (fault) {
+      case Fault.Kill kill -> {
       draw(kill.count()).forEach(this::kill);
       settling.lost(Long.MAX_VALUE, Set.of());
-    } else if (fault instanceof Fault.Zone zone) {
-      zone(zone);
-    } else if (fault instanceof Fault.Restart restart) {
-      draw(restart.count()).forEach(peer -> restart(peer, restart));
-    } else if (fault instanceof Fault.Leave leave) {
-      draw(leave.count()).forEach(peer -> sim.leave(peer.name()));
-    } else if (fault instanceof Fault.Pause pause) {
-      pause(draw(pause.count()), pause);
-    } else if (fault instanceof Fault.Partition partition) {
-      partition((int) Math.round(sim.peers().size() * partition.share()), partition.forMillis());
-    } else if (fault instanceof Fault.BadLine line) {
-      badLine(draw(line.count()), line);
-    } else if (fault instanceof Fault.Skew skew) {
-      draw(skew.count()).forEach(peer -> sim.clockRate(peer.name(), skew.rate()));
-    } else if (fault instanceof Fault.Move move) {
-      draw(move.count()).forEach(this::move);
-    } else if (fault instanceof Fault.Twin twin) {
-      draw(twin.count()).forEach(peer -> twin(peer, twin.forMillis()));
-    } else if (fault instanceof Fault.Forge forge) {
-      forge(forge);
-    } else if (fault instanceof Fault.Firewall firewall) {
-      draw(firewall.count()).forEach(peer -> firewall(peer, firewall));
-    } else if (fault instanceof Fault.Churn churn) {
+}
+      case Fault.Zone zone -> zone(zone);
+      case Fault.Restart restart -> draw(restart.count()).forEach(peer -> restart(peer, restart));
+      case Fault.Leave leave -> draw(leave.count()).forEach(peer -> sim.leave(peer.name()));
+      case Fault.Pause pause -> pause(draw(pause.count()), pause);
+      case Fault.Partition partition -> partition((int) Math.round(sim.peers().size() * partition.share()), partition.forMillis());
+      case Fault.BadLine line -> badLine(draw(line.count()), line);
+      case Fault.Skew skew -> draw(skew.count()).forEach(peer -> sim.clockRate(peer.name(), skew.rate()));
+      case Fault.Move move -> draw(move.count()).forEach(this::move);
+      case Fault.Twin twin -> draw(twin.count()).forEach(peer -> twin(peer, twin.forMillis()));
+      case Fault.Forge forge -> forge(forge);
+      case Fault.Firewall firewall -> draw(firewall.count()).forEach(peer -> firewall(peer, firewall));
+      case Fault.Churn churn -> {
       ends(sim.now() + churn.durationMillis());
       sim.pods().begin(churn, pod -> witness.killed(sim.now(), pod.name()));
+}
+
     }
   }
 

@@ -161,9 +161,9 @@ public final class Rules {
     rejoiner.start(out);
   }
 
-  /** A chain of tests, as Java 17 cannot switch over a sealed type. */
   public void woken(long now, Wakeup wakeup, Effects out) {
-    if (wakeup instanceof Wakeup.ProbeDue) {
+    switch (wakeup) {
+      case Wakeup.ProbeDue _ -> {
       prober.due(now, out);
       rejectedPorts.due(now, out);
       reconnector.pingOverUdp(out);
@@ -172,50 +172,30 @@ public final class Rules {
       unseen.due(now, out);
       leftBehind.due(out);
       paths.due(out);
-    } else if (wakeup instanceof Wakeup.PingLate late) {
-      prober.pingLate(now, late.seqNo(), out);
-    } else if (wakeup instanceof Wakeup.RelaysLate late) {
-      prober.relaysLate(now, late.seqNo(), out);
-    } else if (wakeup instanceof Wakeup.SweepDue) {
-      cuts.due(now, out);
-    } else if (wakeup instanceof Wakeup.ProbeOver over) {
-      prober.over(now, over.seqNo(), out);
-    } else if (wakeup instanceof Wakeup.RelayLate late) {
-      relays.late(late.seqNo(), out);
-    } else if (wakeup instanceof Wakeup.AddressSilent silent) {
-      moved(now, addressCheck.silent(silent.seqNo(), out), out);
-    } else if (wakeup instanceof Wakeup.SuspicionOver over) {
-      deadRule.suspicionOver(now, over, out);
-    } else if (wakeup instanceof Wakeup.LastCallDue due) {
-      suspectRule.lastCall().due(due, out);
-    } else if (wakeup instanceof Wakeup.AwayOver over) {
-      maintenance.over(now, over, out);
-    } else if (wakeup instanceof Wakeup.LeaveUnheard) {
-      leaver.unheard(now, out);
-    } else if (wakeup instanceof Wakeup.GreetingDue) {
-      contacts.due(out);
-    } else if (wakeup instanceof Wakeup.GossipDue) {
-      gossiper.due(now, out);
-    } else if (wakeup instanceof Wakeup.RumoursDue) {
-      eagerPush.due(now, out);
-    } else if (wakeup instanceof Wakeup.PushPullDue) {
-      pushPulls.due(out);
-    } else if (wakeup instanceof Wakeup.ViewsDiffer differ) {
-      agreement.due(now, differ, out);
-    } else if (wakeup instanceof Wakeup.CatchUpDue due) {
-      catchUp.due(now, due, out);
-    } else if (wakeup instanceof Wakeup.InquestDue due) {
-      probe(now, inquests.due(now, due, out), out);
-    } else if (wakeup instanceof Wakeup.WatchDue due) {
-      watches.due(now, due.number(), out);
-    } else if (wakeup instanceof Wakeup.RejoinDue due) {
-      rejoiner.due(due.number(), out);
-    } else if (wakeup instanceof Wakeup.ListingDue) {
-      rejoiner.checkSeeds(now, out);
-    } else if (wakeup instanceof Wakeup.ReapDue) {
-      reaper.due(now, out);
-    } else if (wakeup instanceof Wakeup.LeaveOver over) {
-      leaver.over(over.number(), out);
+}
+      case Wakeup.PingLate late -> prober.pingLate(now, late.seqNo(), out);
+      case Wakeup.RelaysLate late -> prober.relaysLate(now, late.seqNo(), out);
+      case Wakeup.SweepDue _ -> cuts.due(now, out);
+      case Wakeup.ProbeOver over -> prober.over(now, over.seqNo(), out);
+      case Wakeup.RelayLate late -> relays.late(late.seqNo(), out);
+      case Wakeup.AddressSilent silent -> moved(now, addressCheck.silent(silent.seqNo(), out), out);
+      case Wakeup.SuspicionOver over -> deadRule.suspicionOver(now, over, out);
+      case Wakeup.LastCallDue due -> suspectRule.lastCall().due(due, out);
+      case Wakeup.AwayOver over -> maintenance.over(now, over, out);
+      case Wakeup.LeaveUnheard _ -> leaver.unheard(now, out);
+      case Wakeup.GreetingDue _ -> contacts.due(out);
+      case Wakeup.GossipDue _ -> gossiper.due(now, out);
+      case Wakeup.RumoursDue _ -> eagerPush.due(now, out);
+      case Wakeup.PushPullDue _ -> pushPulls.due(out);
+      case Wakeup.ViewsDiffer differ -> agreement.due(now, differ, out);
+      case Wakeup.CatchUpDue due -> catchUp.due(now, due, out);
+      case Wakeup.InquestDue due -> probe(now, inquests.due(now, due, out), out);
+      case Wakeup.WatchDue due -> watches.due(now, due.number(), out);
+      case Wakeup.RejoinDue due -> rejoiner.due(due.number(), out);
+      case Wakeup.ListingDue _ -> rejoiner.checkSeeds(now, out);
+      case Wakeup.ReapDue _ -> reaper.due(now, out);
+      case Wakeup.LeaveOver over -> leaver.over(over.number(), out);
+      case Wakeup.ResponsivenessDue _, Wakeup.OfLayer _ -> {} // Swim and the layers handle these.
     }
   }
 
