@@ -41,7 +41,7 @@ build() {
   local netty
   netty=$(sed -n 's:.*<netty.version>\(.*\)</netty.version>.*:\1:p' pom.xml | head -1)
   ./mvnw -q -B -f src/bench/pom.xml "-Dnetty.version=$netty" \
-    compile org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath \
+    compile org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath \
     -DexcludeScope=system "-Dmdep.outputFile=$1/libraries" >&2
   # Class data sharing accepts only jars.
   "${bin}jar" --create --file "$1/bench.jar" -C target/bench-build/classes .
