@@ -42,25 +42,28 @@ final class Faults {
   private void happen(Fault fault) {
     switch (fault) {
       case Fault.Kill kill -> {
-      draw(kill.count()).forEach(this::kill);
-      settling.lost(Long.MAX_VALUE, Set.of());
-}
+        draw(kill.count()).forEach(this::kill);
+        settling.lost(Long.MAX_VALUE, Set.of());
+      }
       case Fault.Zone zone -> zone(zone);
       case Fault.Restart restart -> draw(restart.count()).forEach(peer -> restart(peer, restart));
       case Fault.Leave leave -> draw(leave.count()).forEach(peer -> sim.leave(peer.name()));
       case Fault.Pause pause -> pause(draw(pause.count()), pause);
-      case Fault.Partition partition -> partition((int) Math.round(sim.peers().size() * partition.share()), partition.forMillis());
+      case Fault.Partition partition ->
+          partition(
+              (int) Math.round(sim.peers().size() * partition.share()), partition.forMillis());
       case Fault.BadLine line -> badLine(draw(line.count()), line);
-      case Fault.Skew skew -> draw(skew.count()).forEach(peer -> sim.clockRate(peer.name(), skew.rate()));
+      case Fault.Skew skew ->
+          draw(skew.count()).forEach(peer -> sim.clockRate(peer.name(), skew.rate()));
       case Fault.Move move -> draw(move.count()).forEach(this::move);
       case Fault.Twin twin -> draw(twin.count()).forEach(peer -> twin(peer, twin.forMillis()));
       case Fault.Forge forge -> forge(forge);
-      case Fault.Firewall firewall -> draw(firewall.count()).forEach(peer -> firewall(peer, firewall));
+      case Fault.Firewall firewall ->
+          draw(firewall.count()).forEach(peer -> firewall(peer, firewall));
       case Fault.Churn churn -> {
-      ends(sim.now() + churn.durationMillis());
-      sim.pods().begin(churn, pod -> witness.killed(sim.now(), pod.name()));
-}
-
+        ends(sim.now() + churn.durationMillis());
+        sim.pods().begin(churn, pod -> witness.killed(sim.now(), pod.name()));
+      }
     }
   }
 

@@ -83,8 +83,7 @@ public final class Ed25519 implements Signer {
 
   private static IllegalStateException missing(GeneralSecurityException e) {
     return new IllegalStateException(
-        "signed needs the Ed25519 algorithm, which no security provider of this JVM offers",
-        e);
+        "signed needs the Ed25519 algorithm, which no security provider of this JVM offers", e);
   }
 
   @Override

@@ -164,15 +164,15 @@ public final class Rules {
   public void woken(long now, Wakeup wakeup, Effects out) {
     switch (wakeup) {
       case Wakeup.ProbeDue _ -> {
-      prober.due(now, out);
-      rejectedPorts.due(now, out);
-      reconnector.pingOverUdp(out);
-      rejoiner.pingSeeds(out);
-      nameGuard.due(out);
-      unseen.due(now, out);
-      leftBehind.due(out);
-      paths.due(out);
-}
+        prober.due(now, out);
+        rejectedPorts.due(now, out);
+        reconnector.pingOverUdp(out);
+        rejoiner.pingSeeds(out);
+        nameGuard.due(out);
+        unseen.due(now, out);
+        leftBehind.due(out);
+        paths.due(out);
+      }
       case Wakeup.PingLate late -> prober.pingLate(now, late.seqNo(), out);
       case Wakeup.RelaysLate late -> prober.relaysLate(now, late.seqNo(), out);
       case Wakeup.SweepDue _ -> cuts.due(now, out);
