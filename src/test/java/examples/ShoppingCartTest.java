@@ -71,7 +71,8 @@ public class ShoppingCartTest {
   }
 
   private static void assertFails(Vertx member) {
-    KeyedException failure = assertThrows(KeyedException.class, () -> await(addTea(member)));
+    Future<JsonObject> cart = addTea(member);
+    KeyedException failure = assertThrows(KeyedException.class, () -> await(cart));
     assertEquals(KeyedException.Outcome.FAILED, failure.outcome());
   }
 

@@ -23,8 +23,14 @@ final class PekkoCounters implements Counters {
   private static final String TYPE = "counters";
   private static final String ROLE = "server";
   private static final int SHARDS = 100;
-  private static final String CONFIG =
-      """
+
+  private final ActorRef region;
+
+  /** Pekko registers its own shutdown hook, which hands over the shards and leaves. */
+  PekkoCounters(MemberSetup setup, CounterStore store) throws Exception {
+    int version = setup.number() > Run.SERVERS ? 2 : 1;
+    String config =
+        """
       pekko.actor.provider = cluster
       pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
       pekko.cluster.seed-nodes = ["pekko://bench@127.0.0.1:%d"]
@@ -43,15 +49,8 @@ final class PekkoCounters implements Counters {
       # Fewer threads and hand-offs, because all members share the cores.
       pekko.remote.artery.advanced.inbound-lanes = 1
       pekko.actor.default-dispatcher.fork-join-executor.parallelism-min = 2
-      """;
-
-  private final ActorRef region;
-
-  /** Pekko registers its own shutdown hook, which hands over the shards and leaves. */
-  PekkoCounters(MemberSetup setup, CounterStore store) throws Exception {
-    int version = setup.number() > Run.SERVERS ? 2 : 1;
-    String config =
-        CONFIG.formatted(setup.port(), setup.seedPort(), setup.serves() ? ROLE : "", version);
+      """
+            .formatted(setup.port(), setup.seedPort(), setup.serves() ? ROLE : "", version);
     ActorSystem system =
         ActorSystem.create(
             "bench", ConfigFactory.parseString(config).withFallback(ConfigFactory.load()));

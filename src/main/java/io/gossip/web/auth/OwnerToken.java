@@ -22,16 +22,6 @@ public final class OwnerToken {
   private static final Logger LOG = LoggerFactory.getLogger("io.gossip.web.OwnerToken");
   private static final int BYTES = 32;
   private static final String BEARER = "bearer ";
-  private static final String PAGE =
-      """
-      <!doctype html>
-      <html lang="en">
-      <meta charset="utf-8">
-      <meta http-equiv="refresh" content="0; url=%1$s">
-      <title>gossip</title>
-      <p><a href="%1$s">Open the dashboard</a></p>
-      </html>
-      """;
 
   private final RuntimeFiles files;
   private final String text;
@@ -98,7 +88,7 @@ public final class OwnerToken {
     addressDigits = String.valueOf(1000 + Math.floorMod(address.hashCode(), 9000));
     Path written =
         file(port)
-            .flatMap(token -> files.replace(prefix, ".html", PAGE.formatted(link(url))))
+            .flatMap(token -> files.replace(prefix, ".html", forwardingPage(link(url))))
             .orElse(null);
     page = written;
     if (written == null) {
@@ -141,5 +131,18 @@ public final class OwnerToken {
     removed = true;
     RuntimeFiles.delete(file);
     RuntimeFiles.delete(page);
+  }
+
+  private static String forwardingPage(String link) {
+    return """
+      <!doctype html>
+      <html lang="en">
+      <meta charset="utf-8">
+      <meta http-equiv="refresh" content="0; url=%1$s">
+      <title>gossip</title>
+      <p><a href="%1$s">Open the dashboard</a></p>
+      </html>
+      """
+        .formatted(link);
   }
 }
