@@ -10,7 +10,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- src/bench/bench.sh passes the version that the library is built with. -->
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <jmh.version>1.37</jmh.version>
     <scalecube.version>2.7.10</scalecube.version>
     <library.jar>${project.basedir}/../../target/gossip.jar</library.jar>

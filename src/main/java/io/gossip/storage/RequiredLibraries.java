@@ -15,7 +15,7 @@ final class RequiredLibraries {
           new Artifact(
               "io.vertx:vertx-jdbc-client (in the version of the Vert.x BOM)",
               "io.vertx.jdbcclient.JDBCPool"),
-          new Artifact("org.xerial:sqlite-jdbc:3.54.1.0", "org.sqlite.SQLiteDataSource"));
+          new Artifact("org.xerial:sqlite-jdbc:3.55.0.0", "org.sqlite.SQLiteDataSource"));
 
   private RequiredLibraries() {}
 

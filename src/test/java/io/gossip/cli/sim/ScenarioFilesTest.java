@@ -66,6 +66,7 @@ class ScenarioFilesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       value = {
         "'peer':3 | x: peer is not a known field; expected one of [about, duration, faults",
         "'network':{'los':0.1} | x: network.los is not a known field",
@@ -135,6 +136,7 @@ class ScenarioFilesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       value = {
         "'peer':3",
         "'network':{'los':0.1}",
