@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every entry point keeps a member without a key off the network. */
 @Timeout(60)
 class KeylessMemberTest {
-  private enum EntryPoint {
+  enum EntryPoint {
     VERTICLE,
     VERTICLE_BY_NAME,
     JSON,
