@@ -175,11 +175,11 @@ platform_stages() {
   local version home jdks
   stage 'Vert.x session and discovery suites' tests test '' -Pvertx-suites -Dfull $namespaces \
     build-helper:add-test-source@vertx-suites resources:testResources compiler:testCompile surefire:test
-  stage 'Compilation with the newest Vert.x' maven compiler:compile@newest-vertx -Pnewest-vertx
-  stage 'Quick tests on the newest Vert.x' quick_tests surefire:test -Pnewest-vertx
-  stage 'Slow tests on the newest Vert.x' tests test '' surefire:test -Pnewest-vertx \
-    '-Dgroups=io.gossip.Slow & newest-vertx' -Dfull $namespaces
-  stage 'Jackson 3' tests test '' surefire:test -Pnewest-vertx,jackson3 $namespaces
+  stage 'Compilation with the oldest Vert.x' maven compiler:compile@oldest-vertx -Poldest-vertx
+  stage 'Quick tests on the oldest Vert.x' quick_tests surefire:test -Poldest-vertx
+  stage 'Slow tests on the oldest Vert.x' tests test '' surefire:test -Poldest-vertx \
+    '-Dgroups=io.gossip.Slow & oldest-vertx' -Dfull $namespaces
+  stage 'Jackson 3' tests test '' surefire:test -Pjackson3 $namespaces
   version=$(java -XshowSettings:properties -version 2>&1 | sed -n 's/.*java.specification.version = //p')
   jdks=$(jdks_above "${version%%.*}")
   [ -n "$jdks" ] || record skipped 'Newer JDKs' 'needs a newer JDK in /usr/lib/jvm'

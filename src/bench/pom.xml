@@ -55,7 +55,7 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-hazelcast</artifactId>
-      <version>5.0.10</version>
+      <version>5.2.3</version>
       <exclusions>
         <exclusion>
           <groupId>io.vertx</groupId>

@@ -26,7 +26,7 @@
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-dependencies</artifactId>
-        <version>@vertx.newest.version@</version>
+        <version>@vertx.version@</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

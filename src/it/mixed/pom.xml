@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- An application on the newest Vert.x. Without the BOM, the order of its dependencies decides their versions. -->
+<!-- An application on the oldest Vert.x. Without the BOM, the order of its dependencies decides their versions. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -67,19 +67,19 @@
   </build>
 
   <profiles>
-    <!-- The library's JDBC client meets a newer SQL client. -->
+    <!-- The library's JDBC client meets an older SQL client. -->
     <profile>
       <id>postgres</id>
       <dependencies>
         <dependency>
           <groupId>io.vertx</groupId>
           <artifactId>vertx-web</artifactId>
-          <version>@vertx.newest.version@</version>
+          <version>@vertx.oldest.version@</version>
         </dependency>
         <dependency>
           <groupId>io.vertx</groupId>
           <artifactId>vertx-pg-client</artifactId>
-          <version>@vertx.newest.version@</version>
+          <version>@vertx.oldest.version@</version>
         </dependency>
         <dependency>
           <groupId>io.gossip</groupId>
@@ -88,7 +88,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- The application's Vert.x Web meets the library's older core. -->
+    <!-- The application's Vert.x Web works on the library's newer core. -->
     <profile>
       <id>library-first</id>
       <dependencies>
@@ -100,18 +100,18 @@
         <dependency>
           <groupId>io.vertx</groupId>
           <artifactId>vertx-web</artifactId>
-          <version>@vertx.newest.version@</version>
+          <version>@vertx.oldest.version@</version>
         </dependency>
       </dependencies>
     </profile>
-    <!-- The library's older modules work on the newer core. -->
+    <!-- The library's SQL client meets an older core. -->
     <profile>
       <id>web-first</id>
       <dependencies>
         <dependency>
           <groupId>io.vertx</groupId>
           <artifactId>vertx-web</artifactId>
-          <version>@vertx.newest.version@</version>
+          <version>@vertx.oldest.version@</version>
         </dependency>
         <dependency>
           <groupId>io.gossip</groupId>
@@ -128,7 +128,7 @@
           <dependency>
             <groupId>io.vertx</groupId>
             <artifactId>vertx-dependencies</artifactId>
-            <version>@vertx.newest.version@</version>
+            <version>@vertx.version@</version>
             <type>pom</type>
             <scope>import</scope>
           </dependency>

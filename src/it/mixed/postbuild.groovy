@@ -1,9 +1,9 @@
 // One run for each profile of invoker.properties.
 def runs = new File(basedir, 'build.log').text.split('mixed: starting').tail()*.readLines()
 def conflicts = [
-  "vertx-jdbc-client $inheritedJdbcClient does not work with vertx-sql-client $newestVertx",
-  "vertx-web $newestVertx does not work with vertx-core $inheritedVertx",
+  "vertx-jdbc-client $latestVertx does not work with vertx-sql-client $oldestVertx",
   null,
+  "vertx-sql-client $latestVertx does not work with vertx-core $oldestVertx",
   null
 ]
 assert runs.size() == conflicts.size()
@@ -22,7 +22,7 @@ assert runs.size() == conflicts.size()
     assert reports[0].contains(' ERROR ')
     [reports[0], health].each {
       assert it.contains(conflict)
-      assert it.contains("io.vertx:vertx-dependencies:$newestVertx")
+      assert it.contains("io.vertx:vertx-dependencies:$latestVertx")
     }
     assert metric.contains('severity="warning"')
   } else {

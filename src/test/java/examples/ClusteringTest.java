@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LocalHttp;
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.client.Leadership;
 import io.gossip.integration.cluster.GossipClusterManager;
@@ -47,7 +47,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** Runs the examples of the cluster manager's page. */
 @Timeout(60)
-@OnNewestVertx
+@OnOldestVertx
 @Slow
 class ClusteringTest {
   private final Managers managers = new Managers();

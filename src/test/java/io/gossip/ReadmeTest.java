@@ -44,8 +44,7 @@ class ReadmeTest {
             DEPENDENCY.matcher(pom.substring(pom.indexOf("<artifactId>" + artifact + "<")));
         boolean library = artifact.equals("vertx-gossip");
         assertTrue(built.lookingAt(), page + ": leave the version of " + artifact + " to the BOM");
-        String declared = artifact.equals(BOM) ? "${vertx.newest.version}" : built.group(2);
-        String version = library ? projectVersion(pom) : resolved(pom, declared);
+        String version = library ? projectVersion(pom) : resolved(pom, built.group(2));
         assertEquals(version, shown.group(2), page + ": " + artifact);
         ours += library ? 1 : 0;
       }
@@ -59,8 +58,7 @@ class ReadmeTest {
     for (Path page : List.of(README, WrittenPage.file("compatibility"))) {
       assertThat(page)
           .content()
-          .contains(
-              resolved(pom, "${vertx.core.version}"), resolved(pom, "${vertx.newest.version}"));
+          .contains(resolved(pom, "${vertx.oldest.version}"), resolved(pom, "${vertx.version}"));
     }
   }
 
@@ -82,10 +80,11 @@ class ReadmeTest {
   void everyApplicationOnVertx5ImportsTheNewestBom() throws IOException {
     try (Stream<Path> folders = Files.list(Path.of("src/it"))) {
       for (Path folder : folders.filter(Files::isDirectory).toList()) {
-        if (!folder.endsWith("vertx4")) {
+        // These two test older releases.
+        if (!folder.endsWith("vertx4") && !folder.endsWith("packed")) {
           assertThat(folder.resolve("pom.xml"))
               .content()
-              .containsPattern(BOM + "</artifactId>\\s*<version>@vertx.newest.version@<");
+              .containsPattern(BOM + "</artifactId>\\s*<version>@vertx.version@<");
         }
       }
     }

@@ -37,7 +37,7 @@ public final class PrivateVertx {
           .transport((transport == null ? Transport.NIO : transport).implementation())
           .threadFactory(new NamedThreads("gossip-" + name + "-"));
     } catch (NoSuchMethodError olderVertx) {
-      // Vert.x 5.0.10 has no way to omit providers. src/it/configured runs on that version.
+      // Vert.x 5.0.10 has no way to omit providers. src/it/packed runs on that version.
       return Vertx.builder().with(own).withTransport(transport).build();
     }
     return bootstrap.init().vertx();

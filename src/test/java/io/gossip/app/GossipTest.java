@@ -3,7 +3,7 @@ package io.gossip.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.FilmRequest;
 import io.gossip.bus.internal.LocalMember;
@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lifetime of a shared member, and where its options come from. */
 @Timeout(60)
-@OnNewestVertx
+@OnOldestVertx
 class GossipTest {
   private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
 

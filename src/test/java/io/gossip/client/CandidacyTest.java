@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.member.StateEntry;
 import io.gossip.node.GossipVerticle;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A candidacy ends with its verticle, and never survives a restart. */
 @Timeout(90)
-@OnNewestVertx
+@OnOldestVertx
 class CandidacyTest {
   /** What every release has written to {@code leader.TASK}. */
   private static final JsonObject RELEASED = new JsonObject().put("stands", true);

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.KeyedStats;
@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 
 /** The API of keyed services, on a fake peer. */
 @Slow
-@OnNewestVertx
+@OnOldestVertx
 class KeyedServiceTest {
   private final List<String> spans = new CopyOnWriteArrayList<>();
   private final Vertx vertx = Vertx.builder().withTracer(options -> new Tracer()).build();

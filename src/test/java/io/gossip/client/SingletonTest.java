@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.node.Waiting;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lifecycle of a singleton verticle on one member, with {@link FakeGossip}. */
 @Timeout(60)
-@OnNewestVertx
+@OnOldestVertx
 class SingletonTest {
   private final Vertx vertx = Vertx.vertx();
   private final FakeGossip gossip = FakeGossip.create(vertx);

@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.LocalHttp;
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.node.GossipOptions;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The three verticles in an application that has one event loop and no free worker. */
-@OnNewestVertx
+@OnOldestVertx
 class BusyThreadsTest {
   private final Set<Thread> earlierThreads = Thread.getAllStackTraces().keySet();
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));

@@ -3,7 +3,7 @@ package io.gossip.isolation;
 import static io.gossip.Futures.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.integration.cluster.GossipClusterManager;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The library's own Vert.x instances in an application that has service providers. */
-@OnNewestVertx
+@OnOldestVertx
 class PrivateVertxTest {
   private static final List<Class<?>> SERVICES =
       List.of(VertxServiceProvider.class, VerticleFactory.class);

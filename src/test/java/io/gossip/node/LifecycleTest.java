@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A peer's start may fail or be aborted at any moment, and its end leaves nothing behind. */
 @Timeout(120)
-@OnNewestVertx
+@OnOldestVertx
 class LifecycleTest {
   private final Vertx vertx = Vertx.vertx();
 

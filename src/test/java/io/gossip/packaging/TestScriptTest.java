@@ -105,7 +105,7 @@ class TestScriptTest {
         .containsExactly("install-test-tools.sh all", "install-test-tools.sh windows");
     assertThat(sandbox.calls("mvnw"))
         .anyMatch(call -> call.contains("-Pvertx-suites"))
-        .anyMatch(call -> call.contains("surefire:test -Pnewest-vertx -Pquick"))
+        .anyMatch(call -> call.contains("surefire:test -Poldest-vertx -Pquick"))
         .anyMatch(call -> call.contains("invoker:run"))
         .filteredOn(call -> call.contains("package -DskipTests"))
         .hasSize(1);

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Platform;
 import io.gossip.Slow;
 import io.gossip.config.Logged;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A store that lacks one of its libraries, in a separate class loader. */
 @Timeout(120)
-@OnNewestVertx
+@OnOldestVertx
 class RequiredLibrariesTest {
   @TempDir Path folder;
 

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Platform;
 import io.gossip.Slow;
 import io.gossip.bus.Addresses;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * An aborted, refused or failed start leaves nothing locked, and releases no other store's lock.
  */
 @Timeout(120)
-@OnNewestVertx
+@OnOldestVertx
 class StorageLifeTest {
   @TempDir Path folder;
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-@OnNewestVertx
+@OnOldestVertx
 @Slow
 class WebVerticleTest {
   private static final Path PAGE = Path.of("target/classes/io/gossip/web/page");

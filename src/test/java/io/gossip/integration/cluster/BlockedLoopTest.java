@@ -3,7 +3,7 @@ package io.gossip.integration.cluster;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.internal.ProblemJson;
 import io.gossip.client.GossipClient;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Slow
 @Timeout(120)
-@OnNewestVertx
+@OnOldestVertx
 class BlockedLoopTest {
   private final Managers managers = new Managers();
   private final List<Vertx> nodes = new ArrayList<>();

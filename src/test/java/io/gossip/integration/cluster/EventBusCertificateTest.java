@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Owner;
 import io.gossip.Slow;
 import io.gossip.bus.Schemas;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compares health and readiness with the success of requests, on nodes with mutual TLS. */
 @Timeout(180)
 @Slow
-@OnNewestVertx
+@OnOldestVertx
 class EventBusCertificateTest {
   private static final String HOST = "127.0.0.1";
 

@@ -4,7 +4,7 @@ import static io.gossip.Futures.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.integration.cluster.eventbus.BusCertificates;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Starts nodes in each way. All sockets are on loopback; some nodes advertise another host. */
 @Slow
-@OnNewestVertx
+@OnOldestVertx
 @Timeout(120)
 class EventBusSecurityTest {
   private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";

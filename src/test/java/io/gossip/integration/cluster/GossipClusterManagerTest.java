@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What Vert.x's own tests do not cover: unsupported features, the peer's API, and restarts. */
 @Timeout(60)
-@OnNewestVertx
+@OnOldestVertx
 @Slow
 class GossipClusterManagerTest {
   private final Managers managers = new Managers();

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Owner;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A clustered Vert.x instance offers the peer's event bus API without any further setup. */
 @Timeout(120)
-@OnNewestVertx
+@OnOldestVertx
 class ManagedRelayTest {
   private final Managers managers = new Managers();
   private final List<Vertx> started = new CopyOnWriteArrayList<>();

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.NeedsLoopbackAddresses;
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.app.Gossip;
 import io.gossip.bus.VertxNode;
@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How a member with the option {@code sharedData} starts, becomes ready and stops. */
 @Timeout(120)
 @Slow
-@OnNewestVertx
+@OnOldestVertx
 class MemberDataLifeTest {
   private static final Poll POLL = new Poll(Duration.ofSeconds(30), 20);
 

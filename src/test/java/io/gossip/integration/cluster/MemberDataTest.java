@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.gossip.LocalHttp;
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.app.Gossip;
 import io.gossip.client.Leadership;
@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What {@code Gossip.sharedData()} offers, alone and beside cluster managers. */
 @Timeout(120)
 @Slow
-@OnNewestVertx
+@OnOldestVertx
 class MemberDataTest {
   private static final Poll POLL = new Poll(Duration.ofSeconds(30), 20);
 

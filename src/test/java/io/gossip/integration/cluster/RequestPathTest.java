@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.DirectRequest;
 import io.gossip.bus.FailureCode;
@@ -64,7 +64,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Typed requests behave as messages on the event bus do, however the peer is connected. */
 @Slow
-@OnNewestVertx
+@OnOldestVertx
 @Timeout(120)
 class RequestPathTest {
   /** Its Base64 needs padding, and differs between the standard and the URL-safe alphabet. */

@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.node.Waiting;
@@ -26,10 +26,10 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * The silent node's peer is blocked while its event bus still works, so that each reply shows where
- * a request went. Run on the newest Vert.x, this also checks how Vert.x applies the weights.
+ * a request went. Run on the oldest Vert.x, this also checks how Vert.x applies the weights.
  */
 @Timeout(120)
-@OnNewestVertx
+@OnOldestVertx
 @Slow
 class RoutingTest {
   private final Managers managers = new Managers();

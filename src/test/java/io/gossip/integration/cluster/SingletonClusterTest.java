@@ -4,7 +4,7 @@ import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.client.RecordedVerticles;
@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Singleton verticles on real members: plain verticles, or exclusive under the cluster manager. */
 @Slow
 @Timeout(120)
-@OnNewestVertx
+@OnOldestVertx
 class SingletonClusterTest {
   private record Node(Vertx vertx, GossipNode peer, String peerDeployment) {}
 

@@ -10,7 +10,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.DirectRequest;
 import io.gossip.client.GossipClient;
@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A singleton answers its requests in progress before it stops. */
 @Slow
-@OnNewestVertx
+@OnOldestVertx
 @Timeout(120)
 class SingletonDrainTest {
 

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.client.SingletonDeployment;
@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clustered nodes hold the messages to a singleton while it moves to another member. */
 @Slow
-@OnNewestVertx
+@OnOldestVertx
 @Timeout(120)
 class SingletonHandoverTest {
 

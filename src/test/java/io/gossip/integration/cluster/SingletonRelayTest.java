@@ -7,7 +7,7 @@ import static io.gossip.integration.cluster.ShutdownFixture.request;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
 import io.gossip.client.SingletonDeployment;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A singleton belongs to the member that serves its address, in whichever Vert.x instance. */
 @Slow
-@OnNewestVertx
+@OnOldestVertx
 @Timeout(120)
 class SingletonRelayTest {
 

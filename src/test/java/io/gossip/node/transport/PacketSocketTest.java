@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.harness.Processes;
 import io.gossip.member.MemberAddress;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The datagram socket, and its appearance in the metrics of Vert.x. */
 @Timeout(60)
-@OnNewestVertx
+@OnOldestVertx
 class PacketSocketTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 

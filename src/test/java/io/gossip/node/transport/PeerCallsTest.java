@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Member a calls member b over real sockets. Link time passes only when a test ticks. */
 @Timeout(90)
-@OnNewestVertx
+@OnOldestVertx
 class PeerCallsTest implements InboundStreams.Answerer {
   private static final long NEVER = TimeUnit.HOURS.toMillis(1);
   private static final long LINK_TIMEOUT_MILLIS = 60_000;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.ChildJvm;
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.harness.Poll;
 import io.gossip.harness.Processes;
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /** The real system resolver and the JVM's cache, in a namespace that has only loopback. */
 @Slow
-@OnNewestVertx
+@OnOldestVertx
 class SeedLookupsTest {
   private static final String SETUP =
       "ip link set lo up && mount --bind resolv.conf /etc/resolv.conf"

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.OnNewestVertx;
+import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The life cycle and the counters of inbound streams. */
 @Timeout(30)
-@OnNewestVertx
+@OnOldestVertx
 class ServedStreamsTest implements InboundStreams.Answerer {
   /** A timeout that no test reaches. */
   private static final long PATIENCE_MILLIS = 20_000;

@@ -7,10 +7,10 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Also runs a {@link Slow} test on the newest Vert.x, where all quick tests run. Use it for code
+ * Also runs a {@link Slow} test on the oldest Vert.x, where all quick tests run. Use it for code
  * that depends on Vert.x internals or on undocumented behavior.
  */
-@Tag("newest-vertx")
+@Tag("oldest-vertx")
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
-public @interface OnNewestVertx {}
+public @interface OnOldestVertx {}
