@@ -82,60 +82,45 @@ final class JsonValues {
   /** Writes maps, lists, strings, booleans and primitive numbers, and delegates other values. */
   static void write(@Nullable Object value, JsonGenerator out, ObjectWriter others)
       throws IOException {
-    if (value == null) {
-      out.writeNull();
-    } else if (value instanceof String text) {
-      out.writeString(text);
-    } else if (value instanceof Boolean flag) {
-      out.writeBoolean(flag);
-    } else if (value instanceof Integer
-        || value instanceof Long
-        || value instanceof Short
-        || value instanceof Byte) {
-      out.writeNumber(((Number) value).longValue());
-    } else if (value instanceof Double number) {
-      out.writeNumber(number);
-    } else if (value instanceof Float number) {
-      out.writeNumber(number);
-    } else if (value instanceof JsonObject object) {
-      write(object.getMap(), out, others);
-    } else if (value instanceof JsonArray array) {
-      write(array.getList(), out, others);
-    } else if (value instanceof Map<?, ?> map && hasStringKeys(map)) {
-      out.writeStartObject();
-      for (Map.Entry<?, ?> field : map.entrySet()) {
-        out.writeFieldName((String) field.getKey());
-        write(field.getValue(), out, others);
+    switch (value) {
+      case null -> out.writeNull();
+      case String text -> out.writeString(text);
+      case Boolean flag -> out.writeBoolean(flag);
+      case Integer _, Long _, Short _, Byte _ -> out.writeNumber(((Number) value).longValue());
+      case Double number -> out.writeNumber(number);
+      case Float number -> out.writeNumber(number);
+      case JsonObject object -> write(object.getMap(), out, others);
+      case JsonArray array -> write(array.getList(), out, others);
+      case Map<?, ?> map when hasStringKeys(map) -> {
+        out.writeStartObject();
+        for (Map.Entry<?, ?> field : map.entrySet()) {
+          out.writeFieldName((String) field.getKey());
+          write(field.getValue(), out, others);
+        }
+        out.writeEndObject();
       }
-      out.writeEndObject();
-    } else if (value instanceof List<?> list) {
-      out.writeStartArray();
-      for (Object item : list) {
-        write(item, out, others);
+      case List<?> list -> {
+        out.writeStartArray();
+        for (Object item : list) {
+          write(item, out, others);
+        }
+        out.writeEndArray();
       }
-      out.writeEndArray();
-    } else {
-      others.write(value, out);
+      default -> others.write(value, out);
     }
   }
 
   private static void writeVertxType(Object value, JsonGenerator out) throws IOException {
-    if (value instanceof BigInteger number) {
-      out.writeNumber(number);
-    } else if (value instanceof BigDecimal number) {
-      out.writeNumber(number);
-    } else if (value instanceof Number number) {
-      out.writeNumber(number.doubleValue());
-    } else if (value instanceof byte[] bytes) {
-      out.writeString(BASE64.encodeToString(bytes));
-    } else if (value instanceof Buffer buffer) {
-      out.writeString(BASE64.encodeToString(buffer.getBytes()));
-    } else if (value instanceof Instant instant) {
-      out.writeString(instant.toString());
-    } else if (value instanceof Enum<?> constant) {
-      out.writeString(constant.name());
-    } else {
-      throw new EncodeException("cannot write a " + value.getClass().getName() + " as JSON");
+    switch (value) {
+      case BigInteger number -> out.writeNumber(number);
+      case BigDecimal number -> out.writeNumber(number);
+      case Number number -> out.writeNumber(number.doubleValue());
+      case byte[] bytes -> out.writeString(BASE64.encodeToString(bytes));
+      case Buffer buffer -> out.writeString(BASE64.encodeToString(buffer.getBytes()));
+      case Instant instant -> out.writeString(instant.toString());
+      case Enum<?> constant -> out.writeString(constant.name());
+      default ->
+          throw new EncodeException("cannot write a " + value.getClass().getName() + " as JSON");
     }
   }
 

@@ -81,42 +81,41 @@ public final class BatchCodec {
   }
 
   private static void write(ByteBuffer out, KeyedMessage message) {
-    if (message instanceof Request request) {
-      out.put((byte) 1).putLong(request.id()).putLong(request.receiverVersion());
-      put(text(out.putLong(request.budgetMillis()), request.key()), request.payload());
-    } else if (message instanceof Response response) {
-      Result result = response.result();
-      out.put((byte) 2).putLong(response.id()).put((byte) KINDS.indexOf(result.kind()));
-      put(out.putInt(result.code()), result.payload());
-    } else if (message instanceof Redirect redirect) {
-      text(out.put((byte) 3).putLong(redirect.id()), redirect.key());
-    } else if (message instanceof Resume resume) {
-      text(out.put((byte) 4), resume.key());
-    } else if (message instanceof Hello hello) {
-      out.put((byte) 5).putLong(hello.version());
-    } else if (message instanceof Hint hint) {
-      Status status = hint.status();
-      text(out.put((byte) 6), status.member()).putLong(status.session()).putLong(status.version());
-    } else if (message instanceof Cleared cleared) {
-      out.put((byte) 7).putLong(cleared.senderVersion()).putLong(cleared.receiverVersion());
-    } else if (message instanceof Claim claim) {
-      text(out.put((byte) 8), claim.key());
-    } else if (message instanceof Released released) {
-      text(out.put((byte) 9), released.key());
-      out.putLong(released.senderVersion()).putLong(released.receiverVersion());
-    } else if (message instanceof Superseded) {
-      out.put((byte) 10);
-    } else if (message instanceof SentAt sent) {
-      out.put((byte) 11).putLong(sent.time());
-    } else if (message instanceof Waiting waiting) {
-      text(out.put((byte) 12).putLong(waiting.id()), waiting.key()).putInt(waiting.tasks().size());
-      waiting.tasks().forEach(out::putLong);
-    } else if (message instanceof Hurry hurry) {
-      text(out.put((byte) 13), hurry.key());
-    } else if (message instanceof Taken taken) {
-      text(out.put((byte) 14), taken.key());
-    } else {
-      throw new AssertionError(message);
+    switch (message) {
+      case Request request -> {
+        out.put((byte) 1).putLong(request.id()).putLong(request.receiverVersion());
+        put(text(out.putLong(request.budgetMillis()), request.key()), request.payload());
+      }
+      case Response response -> {
+        Result result = response.result();
+        out.put((byte) 2).putLong(response.id()).put((byte) KINDS.indexOf(result.kind()));
+        put(out.putInt(result.code()), result.payload());
+      }
+      case Redirect redirect -> text(out.put((byte) 3).putLong(redirect.id()), redirect.key());
+      case Resume resume -> text(out.put((byte) 4), resume.key());
+      case Hello hello -> out.put((byte) 5).putLong(hello.version());
+      case Hint hint -> {
+        Status status = hint.status();
+        text(out.put((byte) 6), status.member())
+            .putLong(status.session())
+            .putLong(status.version());
+      }
+      case Cleared cleared ->
+          out.put((byte) 7).putLong(cleared.senderVersion()).putLong(cleared.receiverVersion());
+      case Claim claim -> text(out.put((byte) 8), claim.key());
+      case Released released -> {
+        text(out.put((byte) 9), released.key());
+        out.putLong(released.senderVersion()).putLong(released.receiverVersion());
+      }
+      case Superseded _ -> out.put((byte) 10);
+      case SentAt sent -> out.put((byte) 11).putLong(sent.time());
+      case Waiting waiting -> {
+        text(out.put((byte) 12).putLong(waiting.id()), waiting.key())
+            .putInt(waiting.tasks().size());
+        waiting.tasks().forEach(out::putLong);
+      }
+      case Hurry hurry -> text(out.put((byte) 13), hurry.key());
+      case Taken taken -> text(out.put((byte) 14), taken.key());
     }
   }
 

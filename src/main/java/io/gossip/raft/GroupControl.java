@@ -104,22 +104,25 @@ final class GroupControl {
     }
     Action action =
         GroupRules.decide(observer.facts(), new Event.Restarted(view.group(), sole, seated));
-    if (action == Simple.REFUSE_TO_START) {
-      throw new IllegalStateException(
-          "dataId is "
-              + dataId
-              + ", but the data directory holds the data "
-              + view.group().dataId()
-              + ". The directory is unchanged. Correct the option, or give this node another directory");
-    } else if (action == Simple.ERASE) {
-      local.keep(null);
-      local.erase(view.group());
-    } else if (action == Simple.CONTINUE_ALONE) {
-      continueAlone(view.group(), replica == null ? null : replica.parts());
-    } else {
-      enter(view);
-      if (action == Simple.RESUME) {
-        local.resume(Objects.requireNonNull(replica), Objects.requireNonNull(store));
+    switch (action) {
+      case Simple.REFUSE_TO_START ->
+          throw new IllegalStateException(
+              "dataId is "
+                  + dataId
+                  + ", but the data directory holds the data "
+                  + view.group().dataId()
+                  + ". The directory is unchanged. Correct the option, or give this node another directory");
+      case Simple.ERASE -> {
+        local.keep(null);
+        local.erase(view.group());
+      }
+      case Simple.CONTINUE_ALONE ->
+          continueAlone(view.group(), replica == null ? null : replica.parts());
+      default -> {
+        enter(view);
+        if (action == Simple.RESUME) {
+          local.resume(Objects.requireNonNull(replica), Objects.requireNonNull(store));
+        }
       }
     }
   }

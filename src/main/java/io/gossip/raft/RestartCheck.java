@@ -59,14 +59,13 @@ final class RestartCheck {
   /** Notes what a message proves. A leader sends entries before it has flushed them. */
   void observe(Group group, RaftMessage message) {
     long index;
-    if (message instanceof AppendEntriesSuccessResponse success) {
-      index = success.getLastLogIndex();
-    } else if (message instanceof AppendEntriesRequest append) {
-      index = append.getCommitIndex();
-    } else if (message instanceof VoteRequest || message instanceof VoteResponse) {
-      index = 0;
-    } else {
-      return;
+    switch (message) {
+      case AppendEntriesSuccessResponse success -> index = success.getLastLogIndex();
+      case AppendEntriesRequest append -> index = append.getCommitIndex();
+      case VoteRequest _, VoteResponse _ -> index = 0;
+      default -> {
+        return;
+      }
     }
     seen.merge(
         new Source(group.origin(), (Endpoint) message.getSender()),

@@ -178,26 +178,29 @@ public final class Followers {
 
   private void track(RaftMessage message) {
     Follower follower = of(message.getSender());
-    if (message instanceof AppendEntriesSuccessResponse success) {
-      long index = success.getLastLogIndex();
-      if (index > follower.matchIndex || index >= follower.sentCommitIndex) {
-        follower.progressedAt = host.now();
+    switch (message) {
+      case AppendEntriesSuccessResponse success -> {
+        long index = success.getLastLogIndex();
+        if (index > follower.matchIndex || index >= follower.sentCommitIndex) {
+          follower.progressedAt = host.now();
+        }
+        follower.matchIndex = Math.max(follower.matchIndex, index);
+        follower.empty = follower.matchIndex == 0;
+        follower.caughtUp =
+            !follower.empty && follower.matchIndex >= follower.sentCommitIndex - MAX_LAG_ENTRIES;
       }
-      follower.matchIndex = Math.max(follower.matchIndex, index);
-      follower.empty = follower.matchIndex == 0;
-      follower.caughtUp =
-          !follower.empty && follower.matchIndex >= follower.sentCommitIndex - MAX_LAG_ENTRIES;
-    } else if (message instanceof AppendEntriesFailureResponse) {
-      follower.rejected = true;
-    } else if (message instanceof InstallSnapshotResponse) {
-      // A replica whose TCP port is blocked requests one chunk after the other in datagrams, and
-      // never gets any. It would delay the next snapshot, and with it all writes.
-      if (host.connected(((Endpoint) message.getSender()).node())) {
-        follower.progressedAt = host.now();
+      case AppendEntriesFailureResponse _ -> follower.rejected = true;
+      case InstallSnapshotResponse _ -> {
+        // A replica whose TCP port is blocked requests one chunk after the other in datagrams, and
+        // never gets any. It would delay the next snapshot, and with it all writes.
+        if (host.connected(((Endpoint) message.getSender()).node())) {
+          follower.progressedAt = host.now();
+        }
+        follower.caughtUp = false;
       }
-      follower.caughtUp = false;
-    } else {
-      return;
+      default -> {
+        return;
+      }
     }
     follower.respondedAt = host.now();
   }

@@ -48,57 +48,59 @@ public final class RaftCodec {
 
   /** Encodes a message without its group, which both sides know. */
   static void write(RaftMessage message, ByteWriter out) {
-    if (message instanceof AppendEntriesRequest m) {
-      head(APPEND, m, out)
-          .number(m.getPreviousLogTerm())
-          .number(m.getPreviousLogIndex())
-          .number(m.getCommitIndex())
-          .number(m.getQuerySequenceNumber())
-          .number(m.getFlowControlSequenceNumber())
-          .all(m.getLogEntries(), RaftCodec::writeEntry);
-    } else if (message instanceof AppendEntriesSuccessResponse m) {
-      head(APPENDED, m, out)
-          .number(m.getLastLogIndex())
-          .number(m.getQuerySequenceNumber())
-          .number(m.getFlowControlSequenceNumber());
-    } else if (message instanceof AppendEntriesFailureResponse m) {
-      head(NOT_APPENDED, m, out)
-          .number(m.getExpectedNextIndex())
-          .number(m.getQuerySequenceNumber())
-          .number(m.getFlowControlSequenceNumber());
-    } else if (message instanceof InstallSnapshotRequest m) {
-      head(SNAPSHOT, m, out)
-          .flag(m.isSenderLeader())
-          .number(m.getSnapshotTerm())
-          .number(m.getSnapshotIndex())
-          .number(m.getTotalSnapshotChunkCount())
-          .number(m.getQuerySequenceNumber())
-          .number(m.getFlowControlSequenceNumber());
-      endpoints(m.getSnapshottedMembers(), out);
-      members(m.getGroupMembersView(), out);
-      SnapshotChunk chunk = m.getSnapshotChunk();
-      out.flag(chunk != null);
-      if (chunk != null) {
-        writeChunk(chunk, out);
+    switch (message) {
+      case AppendEntriesRequest m ->
+          head(APPEND, m, out)
+              .number(m.getPreviousLogTerm())
+              .number(m.getPreviousLogIndex())
+              .number(m.getCommitIndex())
+              .number(m.getQuerySequenceNumber())
+              .number(m.getFlowControlSequenceNumber())
+              .all(m.getLogEntries(), RaftCodec::writeEntry);
+      case AppendEntriesSuccessResponse m ->
+          head(APPENDED, m, out)
+              .number(m.getLastLogIndex())
+              .number(m.getQuerySequenceNumber())
+              .number(m.getFlowControlSequenceNumber());
+      case AppendEntriesFailureResponse m ->
+          head(NOT_APPENDED, m, out)
+              .number(m.getExpectedNextIndex())
+              .number(m.getQuerySequenceNumber())
+              .number(m.getFlowControlSequenceNumber());
+      case InstallSnapshotRequest m -> {
+        head(SNAPSHOT, m, out)
+            .flag(m.isSenderLeader())
+            .number(m.getSnapshotTerm())
+            .number(m.getSnapshotIndex())
+            .number(m.getTotalSnapshotChunkCount())
+            .number(m.getQuerySequenceNumber())
+            .number(m.getFlowControlSequenceNumber());
+        endpoints(m.getSnapshottedMembers(), out);
+        members(m.getGroupMembersView(), out);
+        SnapshotChunk chunk = m.getSnapshotChunk();
+        out.flag(chunk != null);
+        if (chunk != null) {
+          writeChunk(chunk, out);
+        }
       }
-    } else if (message instanceof InstallSnapshotResponse m) {
-      head(SNAPSHOT_WANTED, m, out)
-          .number(m.getSnapshotIndex())
-          .number(m.getRequestedSnapshotChunkIndex())
-          .number(m.getQuerySequenceNumber())
-          .number(m.getFlowControlSequenceNumber());
-    } else if (message instanceof PreVoteRequest m) {
-      head(PRE_VOTE, m, out).number(m.getLastLogTerm()).number(m.getLastLogIndex());
-    } else if (message instanceof PreVoteResponse m) {
-      head(PRE_VOTED, m, out).flag(m.isGranted());
-    } else if (message instanceof VoteRequest m) {
-      head(VOTE, m, out).number(m.getLastLogTerm()).number(m.getLastLogIndex()).flag(m.isSticky());
-    } else if (message instanceof VoteResponse m) {
-      head(VOTED, m, out).flag(m.isGranted());
-    } else if (message instanceof TriggerLeaderElectionRequest m) {
-      head(ELECT, m, out).number(m.getLastLogTerm()).number(m.getLastLogIndex());
-    } else {
-      throw new IllegalArgumentException("cannot encode the Raft message " + message);
+      case InstallSnapshotResponse m ->
+          head(SNAPSHOT_WANTED, m, out)
+              .number(m.getSnapshotIndex())
+              .number(m.getRequestedSnapshotChunkIndex())
+              .number(m.getQuerySequenceNumber())
+              .number(m.getFlowControlSequenceNumber());
+      case PreVoteRequest m ->
+          head(PRE_VOTE, m, out).number(m.getLastLogTerm()).number(m.getLastLogIndex());
+      case PreVoteResponse m -> head(PRE_VOTED, m, out).flag(m.isGranted());
+      case VoteRequest m ->
+          head(VOTE, m, out)
+              .number(m.getLastLogTerm())
+              .number(m.getLastLogIndex())
+              .flag(m.isSticky());
+      case VoteResponse m -> head(VOTED, m, out).flag(m.isGranted());
+      case TriggerLeaderElectionRequest m ->
+          head(ELECT, m, out).number(m.getLastLogTerm()).number(m.getLastLogIndex());
+      default -> throw new IllegalArgumentException("cannot encode the Raft message " + message);
     }
   }
 

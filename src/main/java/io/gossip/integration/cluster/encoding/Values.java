@@ -32,29 +32,27 @@ public final class Values {
    * @throws IllegalArgumentException if it cannot be serialized, or has a class that is not allowed
    */
   static Bytes encode(Object value) {
-    if (value instanceof String text) {
-      return tagged(TEXT, text.getBytes(UTF_8));
-    } else if (value instanceof Integer number) {
-      return tagged(INTEGER, ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
-    } else if (value instanceof Long number) {
-      return tagged(LONG, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
-    } else if (value instanceof Boolean is) {
-      return tagged(is ? TRUE : FALSE, new byte[0]);
-    } else if (value instanceof byte[] bytes) {
-      return tagged(BYTES, bytes);
-    } else if (value instanceof ClusterSerializable own) {
-      byte[] name = own.getClass().getName().getBytes(UTF_8);
-      Buffer content = Buffer.buffer();
-      own.writeToBuffer(content);
-      return tagged(
-          CLUSTER,
-          Buffer.buffer()
-              .appendInt(name.length)
-              .appendBytes(name)
-              .appendBuffer(content)
-              .getBytes());
-    }
-    return tagged(JAVA, JavaValues.write(value));
+    return switch (value) {
+      case String text -> tagged(TEXT, text.getBytes(UTF_8));
+      case Integer number ->
+          tagged(INTEGER, ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
+      case Long number -> tagged(LONG, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+      case Boolean is -> tagged(is ? TRUE : FALSE, new byte[0]);
+      case byte[] bytes -> tagged(BYTES, bytes);
+      case ClusterSerializable own -> {
+        byte[] name = own.getClass().getName().getBytes(UTF_8);
+        Buffer content = Buffer.buffer();
+        own.writeToBuffer(content);
+        yield tagged(
+            CLUSTER,
+            Buffer.buffer()
+                .appendInt(name.length)
+                .appendBytes(name)
+                .appendBuffer(content)
+                .getBytes());
+      }
+      case null, default -> tagged(JAVA, JavaValues.write(value));
+    };
   }
 
   private static Bytes tagged(byte tag, byte[] content) {
