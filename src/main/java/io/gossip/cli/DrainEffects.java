@@ -5,6 +5,7 @@ import io.gossip.cli.common.CommandFailed;
 import io.gossip.member.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,7 @@ final class DrainEffects {
                         + names
                         + "; requests fail until another server starts or you run 'gossip away"
                         + " off'"));
-    return lines;
+    return Collections.unmodifiableList(lines);
   }
 
   private static Optional<String> names(JsonObject parent, String field) {

@@ -176,7 +176,7 @@ public final class Composition {
       partStopping.tryComplete();
       return Contexts.closing(vertx)
           ? Contexts.after(context, users.get())
-              .compose(unused -> laterPartsEnded(context))
+              .compose(_ -> laterPartsEnded(context))
               .transform(ended -> stopVerticle(context))
           : stopVerticle(context);
     }

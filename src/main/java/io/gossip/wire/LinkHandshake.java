@@ -167,11 +167,13 @@ public final class LinkHandshake {
   }
 
   /** Whether the link still uses the key with which this member sends. */
+  @SuppressWarnings("ReferenceEquality") // The keyring keeps one object for each key.
   public boolean maySend() {
     return key == sendingKey(options);
   }
 
   /** Whether this member still accepts the key of the link. */
+  @SuppressWarnings("ReferenceEquality") // The keyring keeps one object for each key.
   public boolean mayReceive() {
     for (int i = 0; i < options.keyring().size(); i++) {
       if (key == options.keyring().secret(i)) {

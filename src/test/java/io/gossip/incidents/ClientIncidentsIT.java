@@ -56,7 +56,7 @@ class ClientIncidentsIT {
       plan.addAll(SEEDS.isEmpty() ? List.of(family.get(random.nextInt(family.size()))) : family);
     }
     Collections.shuffle(plan, random);
-    return plan;
+    return Collections.unmodifiableList(plan);
   }
 
   @ParameterizedTest

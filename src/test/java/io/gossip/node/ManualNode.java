@@ -121,7 +121,7 @@ final class ManualNode implements AfterEachCallback {
     for (int i = 0; i < 100_000; i++) {
       Long id =
           timers.keySet().stream()
-              .min(Comparator.comparing(each -> timers.get(each).at))
+              .min(Comparator.comparingLong(each -> timers.get(each).at))
               .orElse(null);
       if (id == null || timers.get(id).at > end) {
         elapsed.set(end);

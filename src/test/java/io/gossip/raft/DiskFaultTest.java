@@ -180,7 +180,7 @@ class DiskFaultTest {
       Node leader =
           nodes.stream().filter(node -> node.consensus.status().leads()).findFirst().orElseThrow();
       long term = leader.consensus.status().witness().term();
-      var unused = leader.consensus.ask(INCREMENT, 10_000);
+      var _ = leader.consensus.ask(INCREMENT, 10_000);
       slow.network.run(slow.network.random.nextLong(2 * flushMillis));
 
       slow.network.kill(leader);

@@ -60,6 +60,6 @@ final class Footprint {
         }
       }
     }
-    return values;
+    return Collections.unmodifiableList(values);
   }
 }

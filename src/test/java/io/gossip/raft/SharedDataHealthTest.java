@@ -55,7 +55,7 @@ class SharedDataHealthTest {
 
   private void repeat(int seconds, Supplier<CompletableFuture<?>> call) {
     for (int i = 0; i < seconds; i++) {
-      CompletableFuture<?> unused = call.get();
+      var _ = call.get();
       network.run(1_000);
     }
   }

@@ -86,7 +86,7 @@ final class SimulatedHealth {
   /** Counts a call that has just been made. */
   <T> CompletableFuture<T> observe(Node node, CallKind kind, CompletableFuture<T> call) {
     long start = node.now();
-    CompletableFuture<T> unused =
+    var _ =
         call.whenComplete(
             (result, failure) -> reporter(node).calls.ended(kind, start, node.now(), failure));
     return call;

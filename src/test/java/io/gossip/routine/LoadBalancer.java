@@ -14,29 +14,6 @@ import java.util.regex.Pattern;
  * connect, but never repeats a request that it has sent.
  */
 final class LoadBalancer implements AutoCloseable {
-  private static final String CONFIG =
-      """
-      global
-        nbthread 1
-        maxconn 2000
-      defaults
-        mode http
-        timeout connect 1s
-        timeout client 60s
-        timeout server 35s
-        timeout check 5s
-        option redispatch
-      listen statistics
-        bind %s
-        stats uri /
-      listen application
-        bind %s
-        balance roundrobin
-        option httpchk GET %s
-        http-after-response set-header X-Host %%[srv_name]
-        default-server check port %d inter 1s fall 1 rise 1
-      """;
-
   private static final Pattern HOST = Pattern.compile("(?i)x-host: (\\w+)");
 
   private final String statistics = "127.0.0.1:" + LoopbackPorts.next();
@@ -46,8 +23,28 @@ final class LoadBalancer implements AutoCloseable {
   LoadBalancer(Site site, Example example) throws IOException {
     StringBuilder config =
         new StringBuilder(
-            CONFIG.formatted(
-                statistics, address, example.readinessPath(), example.readinessPort()));
+            """
+            global
+              nbthread 1
+              maxconn 2000
+            defaults
+              mode http
+              timeout connect 1s
+              timeout client 60s
+              timeout server 35s
+              timeout check 5s
+              option redispatch
+            listen statistics
+              bind %s
+              stats uri /
+            listen application
+              bind %s
+              balance roundrobin
+              option httpchk GET %s
+              http-after-response set-header X-Host %%[srv_name]
+              default-server check port %d inter 1s fall 1 rise 1
+            """
+                .formatted(statistics, address, example.readinessPath(), example.readinessPort()));
     site.addresses()
         .forEach(
             (host, ip) ->

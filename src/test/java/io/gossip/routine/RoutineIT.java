@@ -145,7 +145,7 @@ class RoutineIT {
     }
     List<Step> steps = new ArrayList<>(List.of(Step.values()));
     Collections.shuffle(steps, random);
-    return steps;
+    return Collections.unmodifiableList(steps);
   }
 
   private static String current() throws Exception {

@@ -36,7 +36,7 @@ final class Traffic implements AutoCloseable {
   Traffic(Example example, LoadBalancer balancer) {
     this.example = example;
     this.balancer = balancer;
-    var unused =
+    var _ =
         timer.scheduleWithFixedDelay(
             () -> requests.add(CompletableFuture.supplyAsync(this::send, clients)),
             0,

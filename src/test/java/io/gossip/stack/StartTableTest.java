@@ -36,8 +36,6 @@ class StartTableTest {
   /** The rows of each table follow a line that begins with this, and end at an empty line. */
   private static final String RULER = "-----";
 
-  private static final String COLUMNS = "%-14s%-14s%-18s%-11s| %-8s%-8s%-7s%s";
-
   /** Times are rounded down to this, so that the table does not depend on the seed. */
   private static final long ROUNDING_MILLIS = 5_000;
 
@@ -102,7 +100,8 @@ class StartTableTest {
     String apart = run.apartMillis > tolerated ? "yes" : "no";
     Stream<String> results =
         Stream.of(time(run.readyAt), time(run.servesAt), apart, summary(run.healthAtEnd));
-    return COLUMNS.formatted(Stream.concat(run.start.cells().stream(), results).toArray());
+    return "%-14s%-14s%-18s%-11s| %-8s%-8s%-7s%s"
+        .formatted(Stream.concat(run.start.cells().stream(), results).toArray());
   }
 
   private static String time(long millis) {

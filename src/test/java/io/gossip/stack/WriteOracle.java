@@ -13,6 +13,7 @@ import io.gossip.raft.store.Storage;
 import io.gossip.raft.store.StoredReplica;
 import io.gossip.stack.Copies.Write;
 import io.vertx.core.Future;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,7 +37,7 @@ final class WriteOracle {
     }
     Set<String> common = new HashSet<>(reads.get(0).result());
     reads.forEach(read -> common.retainAll(read.result()));
-    return common;
+    return Collections.unmodifiableSet(common);
   }
 
   /** The keys in a node's own copy, which an operator can save without a quorum. */

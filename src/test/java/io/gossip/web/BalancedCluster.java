@@ -28,31 +28,6 @@ import java.util.concurrent.TimeoutException;
 /** Three members of a {@link LoginApplication} behind HAProxy, without sticky sessions. */
 final class BalancedCluster implements AutoCloseable {
   private static final int MAX_MEMBERS = 6;
-  private static final String CONFIG =
-      """
-      global
-        nbthread 1
-        maxconn 500
-      defaults
-        mode http
-        timeout connect 5s
-        timeout check 10s
-        timeout client 90s
-        timeout server 90s
-        option redispatch
-      userlist staff
-        user proxy insecure-password secret
-      listen statistics
-        bind %s
-        stats uri /
-      listen application
-        bind %s
-        balance roundrobin
-        option httpchk GET /ready
-        default-server check inter 300ms fall 1 rise 1
-        use-server %%[req.hdr(x-server)] if { req.hdr(x-server) -m found }
-        %s
-      """;
 
   final Map<String, LoginApplication> members = new TreeMap<>();
   private final String statistics = "127.0.0.1:" + LoopbackPorts.next();
@@ -65,7 +40,33 @@ final class BalancedCluster implements AutoCloseable {
   /** Returns the public URL. The setting is a further line of the configuration. */
   String start(Path folder, String setting) throws Exception {
     String haproxy = InstalledProgram.assume("haproxy").toString();
-    StringBuilder config = new StringBuilder(CONFIG.formatted(statistics, address, setting));
+    StringBuilder config =
+        new StringBuilder(
+            """
+            global
+              nbthread 1
+              maxconn 500
+            defaults
+              mode http
+              timeout connect 5s
+              timeout check 10s
+              timeout client 90s
+              timeout server 90s
+              option redispatch
+            userlist staff
+              user proxy insecure-password secret
+            listen statistics
+              bind %s
+              stats uri /
+            listen application
+              bind %s
+              balance roundrobin
+              option httpchk GET /ready
+              default-server check inter 300ms fall 1 rise 1
+              use-server %%[req.hdr(x-server)] if { req.hdr(x-server) -m found }
+              %s
+            """
+                .formatted(statistics, address, setting));
     for (int i = 0; i < MAX_MEMBERS; i++) {
       ports.add(LoopbackPorts.next());
       config.append("  server web-%d 127.0.0.1:%d%n".formatted(i + 1, ports.get(i)));

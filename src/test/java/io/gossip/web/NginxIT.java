@@ -258,7 +258,8 @@ class NginxIT extends InTheBrowser {
         Stream.of(prefixHeaders.split(" ", -1))
             .map("proxy_set_header X-Forwarded-Prefix '%s';"::formatted)
             .collect(Collectors.joining(" "));
-    String server =
+    return new Nginx(
+        Files.createDirectory(folder.resolve(name)),
         """
         server {
           listen PORT;
@@ -267,9 +268,8 @@ class NginxIT extends InTheBrowser {
           location ~ ^/%s(/|$)(.*) { proxy_pass %s/$2$is_args$args; }
           location / { return 404; }
         }
-        """;
-    return new Nginx(
-        Files.createDirectory(folder.resolve(name)), server.formatted(headers, name, target));
+        """
+            .formatted(headers, name, target));
   }
 
   private static String url(Nginx nginx) {

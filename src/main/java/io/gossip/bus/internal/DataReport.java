@@ -62,7 +62,7 @@ public record DataReport(List<Problem> problems, boolean calling) {
       merged.add(DataProblems.of(each.code(), critical, members, each.text(), each.advice()));
       gauges.put("data.problems." + each.code(), 1);
     }
-    merged.sort(Comparator.comparing(each -> DataProblems.CODES.indexOf(each.code())));
+    merged.sort(Comparator.comparingInt(each -> DataProblems.CODES.indexOf(each.code())));
     if (!merged.isEmpty()) {
       stats.put(DataProblems.FIELD, DataProblems.toJson(merged));
     }

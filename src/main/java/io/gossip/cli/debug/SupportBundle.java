@@ -91,7 +91,7 @@ final class SupportBundle {
                         || List.of("suspect", "failed").contains(member.getString("state")))
             .sorted(
                 Comparator.comparing((JsonObject member) -> !member.getBoolean("self", false))
-                    .thenComparing(member -> -member.getLong("since")))
+                    .thenComparingLong(member -> -member.getLong("since")))
             .limit(MAX_EXPLAINED)
             .map(member -> member.getString("name"))
             .toList();

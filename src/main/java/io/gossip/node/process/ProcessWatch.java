@@ -109,7 +109,7 @@ public final class ProcessWatch {
 
   /** A fixed delay, because rounds that catch up after a pause would leave the loops no time. */
   private ProcessWatch schedule() {
-    var unused = timer.scheduleWithFixedDelay(this::round, 0, ROUND_SECONDS, TimeUnit.SECONDS);
+    var _ = timer.scheduleWithFixedDelay(this::round, 0, ROUND_SECONDS, TimeUnit.SECONDS);
     return this;
   }
 

@@ -8,6 +8,7 @@ import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.Newest;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -48,7 +49,7 @@ public final class EvidenceCache {
               names.addAll(accusation.confirmers());
             });
     names.add(change.evidence().by());
-    return names;
+    return Collections.unmodifiableList(names);
   }
 
   /**

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -57,6 +58,6 @@ record SearchDomains(List<String> domains, int ndots) {
     domains.forEach(domain -> names.add(name + "." + domain));
     boolean first = name.chars().filter(c -> c == '.').count() >= ndots;
     names.add(first ? 0 : names.size(), name);
-    return names;
+    return Collections.unmodifiableList(names);
   }
 }

@@ -50,7 +50,7 @@ final class StreamListener {
       return Future.succeededFuture();
     }
     Promise<Void> closed = Promise.promise();
-    var unused = channel.close().addListener(done -> closed.complete());
+    var _ = channel.close().addListener(done -> closed.complete());
     return closed.future();
   }
 

@@ -13,7 +13,7 @@ import io.gossip.protocol.MemberRecord;
  * a simulation of 10,000 peers has a hundred million of them ({@code ViewSizeTest}); what few rows
  * have stands in {@link Remarks}, what only a layer above needs in {@link LayeredEntry}.
  */
-public class Entry {
+public sealed class Entry permits LayeredEntry {
   private static final MemberState[] STATES = MemberState.values();
 
   private Identity identity;

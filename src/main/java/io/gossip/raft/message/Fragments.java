@@ -6,6 +6,7 @@ import io.gossip.raft.model.ByteReader;
 import io.gossip.raft.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ public final class Fragments {
       Bytes part = whole.view(start, Math.min(PART_BYTES, message.length() - start));
       parts.add(header(id, i, count).bytes(part));
     }
-    return parts;
+    return Collections.unmodifiableList(parts);
   }
 
   private static ByteWriter header(long id, int index, int count) {

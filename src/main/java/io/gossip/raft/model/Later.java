@@ -19,6 +19,6 @@ public final class Later {
 
   /** Ignores a result. A failure is noticed and retried elsewhere. */
   public static void ignore(CompletableFuture<?> future) {
-    var unused = future;
+    var _ = future;
   }
 }

@@ -9,6 +9,7 @@ import org.junit.experimental.categories.Category;
 
 /** Vert.x' own tests. */
 @Category(Slow.class)
+@SuppressWarnings("JUnitMethodInvoked") // The overrides enable tests that Vert.x ignores.
 public class GossipClusteredAsynchronousLockTest extends ClusteredAsynchronousLockTest {
   @Rule
   public final Slice slice =

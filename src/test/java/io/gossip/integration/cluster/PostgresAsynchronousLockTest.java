@@ -11,6 +11,7 @@ import org.junit.rules.ExternalResource;
 
 /** Vert.x' own tests. */
 @Category(Slow.class)
+@SuppressWarnings("JUnitMethodInvoked") // The overrides enable tests that Vert.x ignores.
 public class PostgresAsynchronousLockTest extends ClusteredAsynchronousLockTest {
   @ClassRule public static final PostgresServer POSTGRES = new PostgresServer();
 

@@ -15,6 +15,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
 import io.vertx.core.shareddata.SharedData;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.sqlclient.DatabaseException;
@@ -208,8 +209,9 @@ public class PostgresDatabaseTest {
     SharedData data = nodes.start(agreement).sharedData();
     assertThrows(IllegalStateException.class, () -> agreement.leaseMillis(5_000));
     assertThrows(IllegalStateException.class, () -> agreement.purgeLocks(true));
-    assertThrows(IllegalArgumentException.class, () -> within(40, data.getLock("a\0b")));
-    assertThrows(
-        IllegalArgumentException.class, () -> within(40, data.getCounter("io.gossip.lock.fence")));
+    Future<Lock> withNul = data.getLock("a\0b");
+    assertThrows(IllegalArgumentException.class, () -> within(40, withNul));
+    Future<Counter> reserved = data.getCounter("io.gossip.lock.fence");
+    assertThrows(IllegalArgumentException.class, () -> within(40, reserved));
   }
 }

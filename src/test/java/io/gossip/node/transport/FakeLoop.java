@@ -56,6 +56,7 @@ final class FakeLoop {
   private final Queue<Handler<Void>> tasks = new ArrayDeque<>();
 
   /** A method that returns null returns the fake instead, if its type allows that. */
+  @SuppressWarnings("ReferenceEquality") // It implements equals.
   static <T> T fake(Class<T> type, Methods methods) {
     return type.cast(
         Proxy.newProxyInstance(

@@ -27,7 +27,7 @@ class ReconnectorTest {
   private final Fixture fixture = new Fixture(ProtocolConfig.lan());
   private final RecordedEffects out = fixture.out;
 
-  private enum Transport {
+  enum Transport {
     UDP,
     TCP
   }

@@ -1,6 +1,7 @@
 package io.gossip.integration.cluster.eventbus;
 
 import io.gossip.bus.AvoidedShare;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +29,7 @@ record Avoidance(List<String> unresponsive, Set<String> returning, int maxPercen
       candidates.removeAll(avoided);
     }
     avoided.addAll(AvoidedShare.select(candidates, unresponsive, maxPercent));
-    return avoided;
+    return Collections.unmodifiableSet(avoided);
   }
 
   Set<String> nodes() {

@@ -23,11 +23,6 @@ final class BusProblems {
 
   private static final int MAX_NAMES = 8;
 
-  private static final String OPEN_PORT =
-      "Check for a blocked event loop on %s, for a proxy in front of the event bus ports, and that"
-          + " all nodes have the same TLS settings in EventBusOptions. A firewall may also have"
-          + " forgotten the connection, which Vert.x replaces after its clusterPingReplyInterval.";
-
   private final String self;
   private final String name;
   private final BusTls tls;
@@ -114,7 +109,12 @@ final class BusProblems {
       case DROPPED ->
           "If a proxy or service mesh is in front of the port, set a fixed port in EventBusOptions"
               + " and declare or exclude it there; otherwise compare the nodes' TLS settings.";
-      case SILENT, UNKNOWN -> OPEN_PORT.formatted(loopBlocked ? name : other);
+      case SILENT, UNKNOWN ->
+          "Check for a blocked event loop on "
+              + (loopBlocked ? name : other)
+              + ", for a proxy in front of the event bus ports, and that"
+              + " all nodes have the same TLS settings in EventBusOptions. A firewall may also have"
+              + " forgotten the connection, which Vert.x replaces after its clusterPingReplyInterval.";
     };
   }
 

@@ -3,6 +3,7 @@ package io.gossip.integration.cluster.eventbus;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Set;
@@ -104,7 +105,7 @@ final class Consumers {
         all.add(new RegistrationInfo(nodes.ids[i], entry, false));
       }
     }
-    return all;
+    return Collections.unmodifiableList(all);
   }
 
   /** The ids of the nodes that consume an address. */

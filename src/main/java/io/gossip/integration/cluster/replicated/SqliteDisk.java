@@ -101,7 +101,7 @@ public final class SqliteDisk implements Disk {
 
   /** Checks the files of an idle node, until the writer is shut down. */
   private void watch() {
-    var unused = writer.scheduleWithFixedDelay(this::verify, 1, 1, TimeUnit.SECONDS);
+    var _ = writer.scheduleWithFixedDelay(this::verify, 1, 1, TimeUnit.SECONDS);
   }
 
   private void verify() {
