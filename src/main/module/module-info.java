@@ -100,6 +100,7 @@ open module io.gossip {
       vertxgossip.shaded.flyway.core.internal.proprietaryStubs.DiffTextCommandExtensionStub,
       vertxgossip.shaded.flyway.core.internal.proprietaryStubs.GenerateCommandExtensionStub,
       vertxgossip.shaded.flyway.core.internal.proprietaryStubs.PrepareCommandExtensionStub,
+      vertxgossip.shaded.flyway.core.internal.proprietaryStubs.RiskMetadataCommandExtensionStub,
       vertxgossip.shaded.flyway.core.internal.proprietaryStubs.PATTokenConfigurationExtensionStub,
       vertxgossip.shaded.flyway.core.internal.proprietaryStubs.OfflinePermitConfigurationExtensionStub,
       vertxgossip.shaded.flyway.core.internal.proprietaryStubs.CherryPickConfigurationExtensionStub,
