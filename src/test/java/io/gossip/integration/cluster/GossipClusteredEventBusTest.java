@@ -10,6 +10,7 @@ import io.vertx.tests.eventbus.WrappedClusterManager;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.Assert;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -56,8 +57,8 @@ public class GossipClusteredEventBusTest extends ClusteredEventBusTest {
             });
     vertices[1].eventBus().consumer(ADDRESS1, job -> job.reply("done")).completion().await();
     EventBus bus = vertices[0].eventBus();
-    assertFalse(bus.sender(ADDRESS1).write("lost").map(true).otherwise(false).await());
+    Assert.assertFalse(bus.sender(ADDRESS1).write("lost").map(true).otherwise(false).await());
     failing.set(false);
-    assertEquals("done", bus.request(ADDRESS1, "delivered").await().body());
+    Assert.assertEquals("done", bus.request(ADDRESS1, "delivered").await().body());
   }
 }
