@@ -109,7 +109,7 @@ integration_tests() { tests it.test "$@" failsafe:integration-test failsafe:veri
 # The integration tests start hundreds of JVMs, and this CDS archive halves the cost of each start.
 archive=$PWD/target/child/classes.jsa
 class_archive() {
-  local jar=$PWD/target/gossip.jar java=(java -XX:+UseSerialGC -XX:TieredStopAtLevel=1)
+  local jar=$PWD/target/gossip.jar java=(java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED)
   rm -rf target/child && mkdir target/child &&
     "${java[@]}" -XX:DumpLoadedClassList=target/child/classes.txt -cp "$jar:target/test-classes" \
       io.gossip.TypicalStart target/child/data &&

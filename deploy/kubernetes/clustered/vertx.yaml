@@ -98,7 +98,7 @@ spec:
           env:
             - name: JAVA_TOOL_OPTIONS
               value: >-
-                -Dvertx.gossip.config=/etc/vertx/cluster.json -XX:MaxRAMPercentage=50
+                -Dvertx.gossip.config=/etc/vertx/cluster.json -XX:MaxRAMPercentage=50 --enable-native-access=ALL-UNNAMED
                 -Dvertx.eventBus.options.port=15701
                 -Dorg.slf4j.simpleLogger.log.io.microraft=error
             # Append no port: an IPv6 address would then need brackets.

@@ -106,7 +106,9 @@ spec:
           imagePullPolicy: IfNotPresent
           env:
             - name: JAVA_TOOL_OPTIONS
-              value: -XX:MaxRAMPercentage=50 -Dorg.slf4j.simpleLogger.log.io.microraft=error
+              value: >-
+                -XX:MaxRAMPercentage=50 --enable-native-access=ALL-UNNAMED
+                -Dorg.slf4j.simpleLogger.log.io.microraft=error
             - name: NODE_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: NODE_ADDRESS

@@ -21,6 +21,8 @@ public final class ChildJvm {
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     line.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    // As the manual advises. The archive must be created with the same flag.
+    line.add("--enable-native-access=ALL-UNNAMED");
     if (!ARCHIVE.isEmpty()) {
       line.add("-XX:SharedArchiveFile=" + ARCHIVE);
     }
