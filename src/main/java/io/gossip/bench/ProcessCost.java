@@ -8,13 +8,13 @@ import java.util.regex.Pattern;
 
 /** What a JVM costs, as Linux and its own diagnostics count it; works for other JVMs too. */
 final class ProcessCost {
-  /** Linux' USER_HZ, 100 on every architecture that a JDK 17 runs on. */
+  /** Linux' USER_HZ, 100 on every architecture that the JDK runs on. */
   private static final long MILLIS_PER_TICK = 10;
 
   private static final int UTIME = 11;
   private static final int STIME = 12;
   private static final Pattern RSS = Pattern.compile("(?m)^VmRSS:\\s+(\\d+) kB");
-  private static final Pattern USED = Pattern.compile("total \\d+K, used (\\d+)K");
+  private static final Pattern USED = Pattern.compile("(?:total|committed) \\d+K, used (\\d+)K");
 
   private final long pid;
 
