@@ -31,7 +31,8 @@ class ReadmeLogIT {
       for run in start restart; do
         pids=()
         for port in 7946 7947 7948; do
-          java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$MAIN" $port >/dev/null 2>$run-$port.log &
+          java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED \\
+            "$MAIN" $port >/dev/null 2>$run-$port.log &
           pids+=($!)
           until grep -qs Dashboard $run-$port.log; do kill -0 $!; sleep 0.1; done
         done
