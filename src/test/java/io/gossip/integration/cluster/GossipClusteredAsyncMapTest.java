@@ -1,8 +1,10 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.Slow;
+import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredAsyncMapTest;
+import java.util.List;
 import org.junit.Rule;
 import org.junit.experimental.categories.Category;
 
@@ -28,5 +30,10 @@ public class GossipClusteredAsyncMapTest extends ClusteredAsyncMapTest {
   @Override
   protected ClusterManager getClusterManager() {
     return managers.next();
+  }
+
+  @Override
+  protected void close(List<Vertx> nodes) throws Exception {
+    super.close(ClosingNodes.ignoreFailedWrites(nodes));
   }
 }

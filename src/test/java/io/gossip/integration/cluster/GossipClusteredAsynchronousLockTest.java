@@ -1,8 +1,10 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.Slow;
+import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredAsynchronousLockTest;
+import java.util.List;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -24,6 +26,11 @@ public class GossipClusteredAsynchronousLockTest extends ClusteredAsynchronousLo
   @Override
   protected ClusterManager getClusterManager() {
     return managers.next();
+  }
+
+  @Override
+  protected void close(List<Vertx> nodes) throws Exception {
+    super.close(ClosingNodes.ignoreFailedWrites(nodes));
   }
 
   @Test

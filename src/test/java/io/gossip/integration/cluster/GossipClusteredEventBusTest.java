@@ -2,6 +2,7 @@ package io.gossip.integration.cluster;
 
 import io.gossip.Slow;
 import io.vertx.core.Completable;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.core.spi.cluster.NodeInfo;
@@ -9,6 +10,7 @@ import io.vertx.tests.eventbus.ClusteredEventBusTest;
 import io.vertx.tests.eventbus.WrappedClusterManager;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.Assert;
 import org.junit.Rule;
@@ -35,6 +37,11 @@ public class GossipClusteredEventBusTest extends ClusteredEventBusTest {
   protected ClusterManager getClusterManager() {
     ClusteredBusOptions plain = new ClusteredBusOptions().setPlain(true);
     return new GossipClusterManager(managers.options().setEventBus(plain));
+  }
+
+  @Override
+  protected void close(List<Vertx> nodes) throws Exception {
+    super.close(ClosingNodes.ignoreFailedWrites(nodes));
   }
 
   /** The original fails only the first lookup, which a node's startup probe may make. */

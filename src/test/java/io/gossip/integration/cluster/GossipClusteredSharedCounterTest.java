@@ -1,8 +1,10 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.Slow;
+import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredSharedCounterTest;
+import java.util.List;
 import org.junit.Rule;
 import org.junit.experimental.categories.Category;
 
@@ -16,5 +18,10 @@ public class GossipClusteredSharedCounterTest extends ClusteredSharedCounterTest
   @Override
   protected ClusterManager getClusterManager() {
     return managers.next();
+  }
+
+  @Override
+  protected void close(List<Vertx> nodes) throws Exception {
+    super.close(ClosingNodes.ignoreFailedWrites(nodes));
   }
 }

@@ -1,8 +1,10 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.Slow;
+import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.NodeInfoTest;
+import java.util.List;
 import org.junit.experimental.categories.Category;
 
 /** Vert.x's own test of the node info that nodes exchange. */
@@ -13,5 +15,10 @@ public class GossipNodeInfoTest extends NodeInfoTest {
   @Override
   protected ClusterManager getClusterManager() {
     return managers.next();
+  }
+
+  @Override
+  protected void close(List<Vertx> nodes) throws Exception {
+    super.close(ClosingNodes.ignoreFailedWrites(nodes));
   }
 }

@@ -1,8 +1,10 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.Slow;
+import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredAsynchronousLockTest;
+import java.util.List;
 import org.junit.ClassRule;
 import org.junit.Rule;
 import org.junit.Test;
@@ -26,6 +28,11 @@ public class PostgresAsynchronousLockTest extends ClusteredAsynchronousLockTest 
   @Override
   protected ClusterManager getClusterManager() {
     return managers.next().agreement(POSTGRES.agreement());
+  }
+
+  @Override
+  protected void close(List<Vertx> nodes) throws Exception {
+    super.close(ClosingNodes.ignoreFailedWrites(nodes));
   }
 
   @Test

@@ -1,8 +1,10 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.Slow;
+import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.shareddata.ClusteredSharedCounterTest;
+import java.util.List;
 import org.junit.ClassRule;
 import org.junit.Rule;
 import org.junit.experimental.categories.Category;
@@ -22,5 +24,10 @@ public class PostgresSharedCounterTest extends ClusteredSharedCounterTest {
   @Override
   protected ClusterManager getClusterManager() {
     return managers.next().agreement(POSTGRES.agreement());
+  }
+
+  @Override
+  protected void close(List<Vertx> nodes) throws Exception {
+    super.close(ClosingNodes.ignoreFailedWrites(nodes));
   }
 }
