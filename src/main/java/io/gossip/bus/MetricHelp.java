@@ -140,7 +140,7 @@ final class MetricHelp {
     say("keyed.loads", "Loads of keys");
     say("keyed.load.failures", "Loads that failed");
     say("keyed.releases", "Releases of keys");
-    say("keyed.release.failures", "Releases that failed");
+    say("keyed.release.failures", "Releases that were given up");
     say("keyed.timeouts", "Loads, handlers, timers and releases that timed out");
     say("keyed.relayed", "Batches that reached another member only through a third one");
     say("keyed.cycles", "Requests that this member failed to break a call cycle");

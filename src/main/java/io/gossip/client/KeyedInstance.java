@@ -17,7 +17,9 @@ public interface KeyedInstance {
 
   /**
    * Ends this instance. The key's next load waits until the future has completed or timed out,
-   * unless another member has taken the key over.
+   * unless another member has taken the key over. After a failure, this is called again for up to
+   * {@linkplain KeyedOptions#setTimeoutMillis timeoutMillis}, unless the key may have been taken
+   * over.
    */
   default Future<?> release(ReleaseReason reason) {
     return Future.succeededFuture();

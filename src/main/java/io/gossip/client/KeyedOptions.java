@@ -73,6 +73,7 @@ public final class KeyedOptions {
    * Sets the time limit for each call of load, handle and release, from 1 ms to 366 days. It starts
    * when the function is called, and again whenever an earlier call completes, behind which it may
    * have waited in the store. After it, the instance is given up, and the key can be loaded again.
+   * A release that fails is repeated for this long.
    */
   public KeyedOptions setTimeoutMillis(long value) {
     timeoutMillis = duration("timeoutMillis", value, 1);

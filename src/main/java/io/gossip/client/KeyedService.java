@@ -59,8 +59,8 @@ public interface KeyedService {
    *
    * @param load creates a key's instance for its first request
    * @param handle runs one request; the result is the response
-   * @param release ends an instance. It cannot tell whether the instance is stale; {@link
-   *     KeyedInstance#release} can
+   * @param release ends an instance, and runs again if it fails. It cannot tell whether the
+   *     instance is stale; {@link KeyedInstance#release} can
    * @param <S> the type of an instance
    * @return succeeds once this member serves, which silent seeds {@linkplain
    *     KeyedOptions#setTakeoverDelayMillis delay}. Fails with NOT_STARTED if no peer is running,

@@ -113,6 +113,11 @@ final class Fencing {
     return peers.self.status.session();
   }
 
+  /** Whether the others have removed this server, and so may load its keys without asking. */
+  boolean removed() {
+    return removed;
+  }
+
   /** Whether the roster gives keys to servers that this one cannot reach. */
   boolean cutOff() {
     return !unreachable.isEmpty();

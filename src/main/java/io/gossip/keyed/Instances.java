@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the keys of a server through their {@linkplain Stage life cycle}. {@link Admission}, {@link
- * Timers} and {@link Releases} decide whose turn it is, and {@link Tasks} has the running calls.
+ * Timers}, {@link Releases} and {@link Retries} decide whose turn it is, and {@link Tasks} has the
+ * running calls.
  */
 final class Instances {
   final Workers workers = new Workers();
@@ -29,6 +30,7 @@ final class Instances {
   private final Admission admission;
   private final Tasks tasks;
   private final Releases releases = new Releases(workers);
+  private final Retries retries;
   private final Map<String, Slot> slots = new HashMap<>();
 
   /** The instances without a request, the longest idle first. A timer leaves them in place. */
@@ -59,6 +61,7 @@ final class Instances {
     this.handover = new Handover(peers);
     this.reunion = new Reunion(peers, wait, this);
     this.admission = new Admission(workers, handover, fencing, takeovers);
+    this.retries = new Retries(workers, fencing, takeovers);
     this.tasks = new Tasks(peers.self.status.session(), workers);
   }
 
@@ -284,10 +287,20 @@ final class Instances {
 
   /** Releases the matching instances as soon as their current tasks have ended. */
   void evictAll(Ending reason, Predicate<Slot> selected) {
+    loaded().stream().filter(selected).forEach(slot -> evict(reason, slot));
+  }
+
+  /** Notes that another server may have loaded any key, so that no failed release is repeated. */
+  void contestAll() {
+    loaded().forEach(slot -> slot.contested = true);
+  }
+
+  private List<Slot> loaded() {
     List<Slot> all = releases.toList();
+    all.addAll(retries.toList());
     tasks.running().forEach(task -> all.add(task.slot));
     all.addAll(idle.toList());
-    all.stream().filter(selected).forEach(slot -> evict(reason, slot));
+    return all;
   }
 
   /** Releases the instance of a key, if it has one, as soon as its current task has ended. */
@@ -340,8 +353,13 @@ final class Instances {
   }
 
   private void retire(Slot slot) {
-    slot.enter(Stage.RETIRED);
     ending++;
+    queueRelease(slot);
+  }
+
+  private void queueRelease(Slot slot) {
+    slot.enter(Stage.RETIRED);
+    slot.wanted = false;
     releases.add(slot);
     if (slot.hurried || slot.mailbox != null || handover.isClaimed(slot.key)) {
       releases.want(slot);
@@ -349,17 +367,37 @@ final class Instances {
   }
 
   private void release(long now, Slot slot) {
+    if (!slot.releaseFailed) {
+      slot.firstRelease = now;
+      counts.add(KeyedCounter.RELEASES);
+    } else if (!retries.permits(now, slot)) {
+      if (!retries.postpone(now, slot)) {
+        abandon(slot);
+      }
+      return;
+    }
     slot.enter(Stage.RELEASING);
     slot.unlink();
-    counts.add(KeyedCounter.RELEASES);
     effects.release(tasks.begin(now, slot, Long.MAX_VALUE, releases.pace));
   }
 
   void released(long now, Task task, boolean succeeded) {
     if (tasks.complete(now, task)) {
       progressed(now);
-      endRelease(task.slot, succeeded);
+      if (succeeded) {
+        retries.succeeded(now);
+        endRelease(task.slot, true);
+      } else if (!retries.repeat(now, task.slot)) {
+        abandon(task.slot);
+      }
     }
+  }
+
+  private void abandon(Slot slot) {
+    effects.warn(
+        "giving up the release of key %s; its unsaved changes are lost"
+            .formatted(Printable.of(slot.key)));
+    endRelease(slot, false);
   }
 
   /** Notes that a release has completed, of this service or of one that drains with it. */
@@ -395,6 +433,9 @@ final class Instances {
     tasks.creditProgress();
     tasks.running().forEach(task -> expire(now, task, resumed));
     retireIdle(now);
+    for (Slot slot; (slot = retries.due(now)) != null; ) {
+      queueRelease(slot);
+    }
     reunion.tick(now);
     timers.dropUnusedLanes();
     withheld.removeIf(key -> answerClaims(now, key));
@@ -451,6 +492,7 @@ final class Instances {
   /** Without this, a store that hangs would prolong a drain by one timeout per round of keys. */
   private void abandonRetired() {
     List<Slot> dropped = releases.toList();
+    dropped.addAll(retries.toList());
     if (!dropped.isEmpty()) {
       effects.warnAlways(
           "dropping " + dropped.size() + " keys without a release, because no release completes");

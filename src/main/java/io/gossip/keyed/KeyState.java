@@ -14,7 +14,7 @@ public record KeyState(String state, int waiting) {
           case LOADING -> "loading";
           case IDLE -> "idle";
           case HANDLING, TIMER -> "busy";
-          case RETIRED, RELEASING -> "releasing";
+          case RETIRED, RELEASING, RETRYING -> "releasing";
         };
     return new KeyState(state, slot.mailbox == null ? 0 : slot.mailbox.size());
   }

@@ -20,7 +20,9 @@ public enum KeyedCounter {
   REFUSED,
   LOADS,
   LOAD_FAILURES,
+  /** Instances whose release has begun. */
   RELEASES,
+  /** Instances that have ended without a successful release. */
   RELEASE_FAILURES,
   /** Loads, handlers, timers and releases that did not complete in time. */
   TIMEOUTS,

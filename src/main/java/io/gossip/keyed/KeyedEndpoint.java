@@ -288,6 +288,7 @@ public final class KeyedEndpoint {
     noticePause(now); // A batch can be the first input after a pause.
     // The token tells an exclusive instance exactly whether it may still save.
     boolean stale = !instances.exclusive() && takeovers.wasAbsent(now);
+    instances.contestAll();
     instances.evictAll(stale ? Ending.SUPERSEDED : Ending.MOVED, slot -> true);
     if (instances.exclusive()) {
       fencing.spend(now, fencing.token()); // A confirmed load would reuse the token.
@@ -386,6 +387,9 @@ public final class KeyedEndpoint {
   public void roster(long now, Roster roster) {
     if (fencing.received(now, roster) && instances.exclusive()) {
       boolean merged = fencing.supersedeAfterMerge();
+      if (merged || fencing.removed()) {
+        instances.contestAll();
+      }
       instances.evictAll(Ending.MOVED, slot -> merged || !fencing.owns(slot.key));
     }
     settle(now);

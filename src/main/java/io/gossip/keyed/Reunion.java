@@ -91,6 +91,7 @@ final class Reunion {
   void released(Peer from, String key) {
     Slot slot = instances.slot(key);
     if (slot != null && slot.loadedAt < from.apartUntil) {
+      slot.contested = true;
       instances.evict(Ending.MOVED, slot);
     }
   }

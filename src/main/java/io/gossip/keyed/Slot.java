@@ -30,6 +30,18 @@ final class Slot {
   /** Whether the instance has ended itself during its load. It still runs one request. */
   boolean endedInLoad;
 
+  /** Whether another server may have loaded the key, although none has said so. */
+  boolean contested;
+
+  /** Whether a release of this instance has failed. */
+  boolean releaseFailed;
+
+  /** The start of the first attempt to release the instance. */
+  long firstRelease;
+
+  /** When the next attempt is due. */
+  long retryAt;
+
   Timers.LastRun lastTimerRun = Timers.LastRun.NONE;
 
   /** The end of the last request. */
@@ -74,6 +86,8 @@ final class Slot {
     evicted = false;
     endedInLoad = false;
     wanted = false;
+    contested = false;
+    releaseFailed = false;
   }
 
   void unlink() {

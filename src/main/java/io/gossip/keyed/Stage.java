@@ -9,8 +9,9 @@ package io.gossip.keyed;
  *                              |       |
  *                              v       v
  *  WAITING --&gt; LOADING ------&gt; +-IDLE--+ --&gt; RETIRED --&gt; RELEASING
- *     ^           |                            |            |
- *     +-- failed -+---------------- discarded -+------------+
+ *     ^           |                            |  ^         |  |
+ *     |           |                            |  +-RETRYING+  |
+ *     +-- failed -+---------------- discarded -+---------------+
  * </pre>
  */
 enum Stage {
@@ -22,7 +23,9 @@ enum Stage {
   TIMER,
   /** It runs nothing more, and waits among the {@link Releases}. */
   RETIRED,
-  RELEASING;
+  RELEASING,
+  /** Its release has failed, and it waits among the {@link Retries}. */
+  RETRYING;
 
   boolean leadsTo(Stage next) {
     return switch (this) {
@@ -30,8 +33,9 @@ enum Stage {
       case LOADING -> next == IDLE || next == WAITING;
       case IDLE -> next == HANDLING || next == TIMER || next == RETIRED;
       case HANDLING, TIMER -> next == IDLE;
-      case RETIRED -> next == RELEASING || next == WAITING;
-      case RELEASING -> next == WAITING;
+      case RETIRED -> next == RELEASING || next == RETRYING || next == WAITING;
+      case RELEASING -> next == RETRYING || next == WAITING;
+      case RETRYING -> next == RETIRED || next == WAITING;
     };
   }
 

@@ -100,10 +100,15 @@ final class Takeovers {
    * instance on a silent server. A member that only sends has none.
    */
   boolean holdsSaves(long now) {
-    boolean holds = stoppingSince > now - STOP_MILLIS && (wait.lacksAnswers(now) || anyAwaited());
+    boolean holds = stoppingSince > now - STOP_MILLIS && mayBeReplaced(now);
     heldSince = holds ? Math.min(heldSince, now) : NEVER;
     lastHeld = savesHeld(now) ? now : lastHeld;
     return holds;
+  }
+
+  /** Whether a server that does not answer may have loaded keys of this one. */
+  boolean mayBeReplaced(long now) {
+    return wait.lacksAnswers(now) || anyAwaited();
   }
 
   /** The last time at which {@link #savesHeld} was true. */

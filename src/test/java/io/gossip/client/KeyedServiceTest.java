@@ -297,7 +297,8 @@ class KeyedServiceTest {
   }
 
   @Test
-  void aFailedLoadIsRepeatedAndAFailedReleaseEndsTheInstance() throws Exception {
+  void aFailedLoadAndAFailedReleaseAreRepeated() throws Exception {
+    AtomicInteger releases = new AtomicInteger();
     AtomicInteger loads = new AtomicInteger();
     Registration registration =
         await(
@@ -310,7 +311,10 @@ class KeyedServiceTest {
                     },
                 (state, request) -> succeededFuture(loads.get()),
                 (key, state) -> {
-                  throw new IllegalStateException("cannot save");
+                  if (releases.incrementAndGet() == 1) {
+                    throw new IllegalStateException("cannot save");
+                  }
+                  return succeededFuture();
                 }));
     assertFails(service.request("k", 1), Outcome.NOT_RUN, 500, "load failed on member self");
     assertFails(service.request("k", 1), Outcome.NOT_RUN, 500, "store is down");
@@ -318,7 +322,8 @@ class KeyedServiceTest {
     await(registration.close());
     assertEquals(0, stats().activeKeys());
     assertEquals(2, stats().counters().get("load_failures"));
-    assertEquals(1, stats().counters().get("release_failures"));
+    assertEquals(2, releases.get());
+    assertEquals(0, stats().counters().get("release_failures"));
   }
 
   /** An instance that does what a request says, and reports its release. */

@@ -43,6 +43,11 @@ final class ScriptedCluster {
     default void release(Node node, Task task, Runnable done) {
       done.run();
     }
+
+    /** Whether the release that has just completed reports a failure. */
+    default boolean releaseFails(Task task) {
+      return false;
+    }
   }
 
   /** A pool of connections that runs its calls in the order of their arrival. */
@@ -500,6 +505,11 @@ final class ScriptedCluster {
     public void release(Task task, Consumer<@Nullable Failure> done) {
       Runnable released =
           () -> {
+            if (application.releaseFails(task)) {
+              events.add(name + " cannot release " + task.key() + " " + task.ending());
+              later(() -> done.accept(new Failure(Failure.INTERNAL, "the store is down")));
+              return;
+            }
             events.add(name + " release " + task.key() + " " + task.ending());
             instances.remove(task.key());
             later(() -> done.accept(null));
