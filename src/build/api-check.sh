@@ -27,10 +27,12 @@ jar -cf "$out/new.jar" -C target/classes .
 
 # The packages of the API, including their internal types.
 packages=$(sed -n 's/^api \(.*\)\.[^.]*$/\1/p' src/main/module/public-types.txt | sort -u | paste -s -d ';' -)
+# The changelog lists this removal. Compiled code contains the value of a constant, so it still links.
+removed='io.gossip.integration.cluster.GossipClusterOptions#DEFAULT_EXPECT_NODES'
 libraries=$(src/build/classpath.sh pom.xml)
 java -cp "$(src/build/classpath.sh src/build/api/pom.xml)" japicmp.JApiCmp \
   --old "$out/old.jar" --old-classpath "$out/old.jar:$libraries" \
   --new "$out/new.jar" --new-classpath "$out/new.jar:$libraries" \
-  --include "$packages;io.gossip.cli.Main" --include-exclusively \
+  --include "$packages;io.gossip.cli.Main" --include-exclusively --exclude "$removed" \
   --only-incompatible --error-on-binary-incompatibility
 echo "The API is compatible with $release"

@@ -32,6 +32,7 @@ data:
         "tlsKey": "/etc/gossip/node.key",
         "tlsAuthorities": "/etc/gossip/ca.crt"
       },
+      "sharedData": "disk",
       "dataDirectory": "/var/lib/orders/raft",
       "maxDataBytes": 536870912,
       "expectNodes": 3,

@@ -31,6 +31,7 @@ data:
         "tlsKey": "/etc/gossip/node.key",
         "tlsAuthorities": "/etc/gossip/ca.crt"
       },
+      "sharedData": "memory",
       "maxDataBytes": 536870912,
       "expectNodes": 3,
       "web": {"host": "0.0.0.0", "port": 8081}

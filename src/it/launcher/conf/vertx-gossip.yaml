@@ -4,4 +4,4 @@ gossip:
   encrypt: ${CLUSTER_KEY}
 storage:
   file: ${DATA_DIR}/gossip.db
-expectNodes: 2 # only the cluster manager uses this setting
+expectNodes: 2 # for GOSSIP_SHARED_DATA=memory, which the copies with -cluster set

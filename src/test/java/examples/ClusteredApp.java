@@ -10,8 +10,9 @@ public class ClusteredApp {
   public static void main(String[] args) {
     GossipOptions options =
         new GossipOptions().setPort(Integer.parseInt(args[0])).setSeeds(List.of("127.0.0.1:7946"));
+    var clusterOptions = new GossipClusterOptions().setGossip(options).setSharedData("off");
     Vertx.builder()
-        .withClusterManager(new GossipClusterManager(new GossipClusterOptions().setGossip(options)))
+        .withClusterManager(new GossipClusterManager(clusterOptions))
         .buildClustered()
         .onSuccess(vertx -> run(vertx, "the process with port " + args[0]))
         .onFailure(Throwable::printStackTrace);

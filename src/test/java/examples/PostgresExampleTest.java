@@ -38,7 +38,7 @@ public class PostgresExampleTest {
       EventBusOptions bus = new EventBusOptions().setHost("127.0.0.1");
       Vertx vertx =
           Clustering.withPostgres(
-                  managers.options(),
+                  managers.withoutRaft(),
                   new VertxOptions().setEventBusOptions(bus),
                   POSTGRES.database())
               .await(20, TimeUnit.SECONDS);
@@ -83,9 +83,7 @@ public class PostgresExampleTest {
         Vertx.builder()
             .with(new VertxOptions().setEventBusOptions(new EventBusOptions().setHost("127.0.0.1")))
             .withClusterManager(
-                new Managers()
-                    .next()
-                    .agreement(PostgresSettings.configure(pool, stopped::complete)))
+                new Managers().next(PostgresSettings.configure(pool, stopped::complete)))
             .buildClustered()
             .await(20, TimeUnit.SECONDS);
     try {

@@ -21,7 +21,8 @@ public final class TypicalStart {
   public static void main(String[] args) throws TimeoutException {
     JsonObject gossip = JsonObject.of("host", "127.0.0.1", "port", 0);
     JsonObject options =
-        JsonObject.of("gossip", gossip, "expectNodes", 1, "dataDirectory", args[0]);
+        JsonObject.of(
+            "gossip", gossip, "sharedData", "disk", "expectNodes", 1, "dataDirectory", args[0]);
     Vertx vertx =
         Vertx.builder()
             .withClusterManager(new GossipClusterManager(new GossipClusterOptions(options)))

@@ -8,6 +8,7 @@ import io.gossip.web.WebOptions;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,16 +16,23 @@ import org.jspecify.annotations.Nullable;
 final class OptionConflicts {
   private OptionConflicts() {}
 
-  /** Throws an {@link IllegalStateException} that names every difference, but no key. */
-  static void check(Configuration running, Configuration wanted) {
+  /**
+   * Throws an {@link IllegalStateException} that names every difference, but no key.
+   *
+   * @param managed whether the cluster manager runs the member. A caller may then leave the options
+   *     of shared data to the manager
+   */
+  static void check(Configuration running, Configuration wanted, boolean managed) {
     if (wanted.agreement() != null && running.agreement() == null) {
       throw new IllegalStateException(
           "A member without an Agreement already runs at the event bus address %s. Pass the Agreement to every call of Gossip.start or, in a clustered Vert.x, to GossipClusterManager.agreement"
               .formatted(running.address()));
     }
+    boolean comparesData = !managed || wanted.options().getSharedData() != null;
+    Predicate<String> compared = field -> comparesData && decidesData(running, field);
     List<String> conflicts =
         wanted.given()
-            ? differences("", effective(running, running), effective(wanted, running)).toList()
+            ? differences("", effective(running, compared), effective(wanted, compared)).toList()
             : List.of();
     if (!conflicts.isEmpty()) {
       throw new IllegalStateException(
@@ -33,12 +41,16 @@ final class OptionConflicts {
     }
   }
 
-  private static JsonObject effective(Configuration configuration, Configuration running) {
+  private static boolean decidesData(Configuration running, String field) {
+    return running.usesRaft() ? UnusedSettings.used(running, field) : field.equals("sharedData");
+  }
+
+  private static JsonObject effective(Configuration configuration, Predicate<String> compared) {
     JsonObject json = configuration.options().toJson();
-    boolean raft = running.options().getSharedData() != null;
-    json.fieldNames()
-        .removeIf(
-            field -> raft ? !UnusedSettings.used(running, field) : !field.equals("sharedData"));
+    json.fieldNames().removeIf(compared.negate());
+    if (!configuration.usesRaft()) {
+      json.remove("sharedData"); // For Gossip.start, off is the same as no value.
+    }
     GossipOptions gossip = configuration.options().getGossip();
     StorageOptions storage = configuration.options().getStorage();
     WebOptions web = DashboardOptions.ownPort(configuration);

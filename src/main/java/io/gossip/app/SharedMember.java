@@ -33,15 +33,17 @@ final class SharedMember {
   private final Context context;
   private final Vertx vertx;
   private final Configuration configuration;
+  private final boolean managed;
   private final Composition parts;
   private final Promise<Void> unused = Promise.promise();
   private Future<Void> started = Future.succeededFuture();
   private @Nullable Future<GossipDashboard> mounted;
   private @Nullable Future<Void> ended;
-  private volatile boolean managed;
   private int users;
 
-  SharedMember(Context context, Configuration configuration) {
+  /** A managed member deploys nothing, because the cluster manager runs its verticles. */
+  SharedMember(Context context, Configuration configuration, boolean managed) {
+    this.managed = managed;
     this.context = context;
     this.vertx = context.owner();
     this.configuration = configuration;
@@ -50,11 +52,6 @@ final class SharedMember {
 
   void startAfter(Future<Void> predecessor) {
     started = Contexts.after(context, predecessor).compose(free -> start());
-  }
-
-  /** Deploys nothing, because the cluster manager runs the verticles. */
-  void useManager() {
-    managed = true;
   }
 
   Future<Void> started() {
@@ -80,7 +77,7 @@ final class SharedMember {
   }
 
   SharedMember addUser(Configuration wanted) {
-    OptionConflicts.check(configuration, wanted);
+    OptionConflicts.check(configuration, wanted, managed);
     users++;
     return this;
   }

@@ -106,11 +106,10 @@ final class SharedMembers implements Shareable {
         && byAddress.values().stream().noneMatch(SharedMember::available)) {
       wanted.source().warnOfUnreadFiles();
     }
-    SharedMember member = new SharedMember(context, managed.orElse(wanted)).addUser(wanted);
+    SharedMember member =
+        new SharedMember(context, managed.orElse(wanted), managed.isPresent()).addUser(wanted);
     byAddress.put(wanted.address(), member);
-    if (managed.isPresent()) {
-      member.useManager();
-    } else {
+    if (managed.isEmpty()) {
       // What remains of the previous member holds the port and the store.
       member.startAfter(previous == null ? Future.succeededFuture() : previous.end());
       member

@@ -32,7 +32,7 @@ final class UnusedSettings {
 
   /** Whether a top-level field applies to a member with this configuration. */
   static boolean used(Configuration configuration, String field) {
-    if (configuration.options().getSharedData() != null) {
+    if (configuration.usesRaft()) {
       return !OF_EVENT_BUS.contains(field);
     }
     return field.equals("sharedData")

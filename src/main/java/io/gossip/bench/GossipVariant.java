@@ -26,8 +26,9 @@ record GossipVariant(String name, boolean encrypted, boolean durable) implements
 
   @Override
   public ClusterManager manager(int number, List<Integer> ports, Path directory) {
+    GossipClusterOptions options = options(number, ports);
     return new GossipClusterManager(
-        options(number, ports).setDataDirectory(durable ? directory.toString() : null));
+        durable ? options.setSharedData("disk").setDataDirectory(directory.toString()) : options);
   }
 
   @Override
@@ -56,6 +57,7 @@ record GossipVariant(String name, boolean encrypted, boolean durable) implements
     if (encrypted) {
       gossip.setEncrypt(KEY);
     }
-    return new GossipClusterOptions().setGossip(gossip);
+    // The first node starts before all others, so no second group can arise.
+    return new GossipClusterOptions().setGossip(gossip).setSharedData("memory").setExpectNodes(1);
   }
 }

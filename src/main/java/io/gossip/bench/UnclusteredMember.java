@@ -25,7 +25,6 @@ final class UnclusteredMember {
     JsonObject config =
         new GossipVariant(NAME, false, false)
             .options(number, ports)
-            .setSharedData("memory")
             .setExpectNodes(ports.size())
             .toJson();
     return Gossip.start(vertx, config).map(Gossip::sharedData);

@@ -302,7 +302,8 @@ class GossipTest {
   @Test
   void theManagersMemberGetsANewDashboardAfterAnUndeployment() {
     vertx.close().await();
-    GossipClusterOptions options = new GossipClusterOptions().setGossip(peer);
+    GossipClusterOptions options =
+        new GossipClusterOptions().setSharedData("memory").setExpectNodes(1).setGossip(peer);
     vertx =
         Vertx.builder()
             .withClusterManager(new GossipClusterManager(options))
@@ -321,7 +322,11 @@ class GossipTest {
     vertx.close().await();
     GossipClusterManager manager =
         new GossipClusterManager(
-            new GossipClusterOptions().setGossip(peer.setAddress("shop")).setWeb(web));
+            new GossipClusterOptions()
+                .setSharedData("memory")
+                .setExpectNodes(1)
+                .setGossip(peer.setAddress("shop"))
+                .setWeb(web));
     vertx = Vertx.builder().withClusterManager(manager).buildClustered().await();
 
     Gossip.start(vertx).await().close().await();

@@ -65,7 +65,9 @@ class KeylessMemberTest {
           Gossip.start(vertx, file.put("sharedData", "memory").put("expectNodes", 3));
       case CLUSTER_MANAGER ->
           Vertx.builder()
-              .withClusterManager(new GossipClusterManager(new GossipClusterOptions(file)))
+              .withClusterManager(
+                  new GossipClusterManager(
+                      new GossipClusterOptions(file).setSharedData("memory").setExpectNodes(1)))
               .buildClustered();
     };
   }

@@ -153,7 +153,7 @@ class OptionSourceTest {
       Vertx vertx =
           args[0].equals("manager")
               ? Vertx.builder()
-                  .withClusterManager(new GossipClusterManager(options))
+                  .withClusterManager(new GossipClusterManager(options.setSharedData("off")))
                   .buildClustered()
                   .await()
               : Vertx.vertx();

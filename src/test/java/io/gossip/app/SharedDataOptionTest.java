@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the option {@code sharedData} requires, and that nothing changes without it. */
 @Timeout(90)
@@ -68,11 +69,45 @@ class SharedDataOptionTest {
         .hasMessage(message);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "`expectNodes`: 3", "`dataDirectory`: `d`", "`client`: true"})
+  void theManagerHasNoDefault(String fields) {
+    var manager = new GossipClusterManager(new GossipClusterOptions(config(fields)));
+
+    assertThatThrownBy(() -> await(Vertx.builder().withClusterManager(manager).buildClustered()))
+        .hasMessageStartingWith("sharedData must be set")
+        .hasMessageContainingAll("was unset", "disk", "memory", "expectNodes", "off", "Agreement");
+    assertThat(Path.of("d")).doesNotExist();
+  }
+
+  @Test
+  void offIsTheDefaultOfGossipStart() throws Exception {
+    Gossip gossip = await(Gossip.start(vertx, config("`sharedData`: `off`")));
+
+    assertThatThrownBy(gossip::sharedData).hasMessageContaining("has no shared data");
+    assertThat(await(Gossip.start(vertx, config("")))).isNotNull();
+  }
+
+  @Test
+  @Slow
+  void aCallerMayLeaveTheOptionsOfSharedDataToTheManager() throws Exception {
+    var options = new GossipClusterOptions(config("`sharedData`: `memory`, `expectNodes`: 1"));
+    Vertx node =
+        await(
+            Vertx.builder().withClusterManager(new GossipClusterManager(options)).buildClustered());
+    try {
+      assertThat(await(Gossip.start(node, null, options.getGossip(), null))).isNotNull();
+      assertThatThrownBy(() -> await(Gossip.start(node, options.setExpectNodes(2))))
+          .hasMessageContaining("expectNodes must be 1, was 2");
+    } finally {
+      await(node.close());
+    }
+  }
+
   @Test
   void aSingleReplicaStillWaitsForSilentSeedsBecauseItMayHaveBeenScaledUp() {
     GossipClusterOptions options = new GossipClusterOptions().setExpectNodes(1);
 
-    assertThat(options.getTakeoverDelayMillis()).isZero();
     assertThat(options.setSharedData("memory").getTakeoverDelayMillis())
         .isEqualTo(GossipClusterOptions.DEFAULT_TAKEOVER_DELAY_MILLIS);
   }

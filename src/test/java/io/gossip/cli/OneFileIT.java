@@ -95,6 +95,7 @@ public class OneFileIT {
           tags:
             zone: ${ZONE}
         client: ${CLIENT:-false}
+        sharedData: ${MODE:-disk}
         dataDirectory: ${DATA_DIR:-}
         expectNodes: 2
         """);
@@ -105,7 +106,18 @@ public class OneFileIT {
     Agent second =
         launch(Map.of("POD_NAME", "b", "ZONE", "y", "DATA_DIR", "b", "GOSSIP_JOIN", seed));
     Agent third =
-        launch(Map.of("GOSSIP_NAME", "c", "ZONE", "z", "CLIENT", "true", "GOSSIP_JOIN", seed));
+        launch(
+            Map.of(
+                "GOSSIP_NAME",
+                "c",
+                "ZONE",
+                "z",
+                "CLIENT",
+                "true",
+                "MODE",
+                "memory",
+                "GOSSIP_JOIN",
+                seed));
     List<Matcher> nodes = List.of(a, second.await(STARTED, TIMEOUT), third.await(STARTED, TIMEOUT));
     for (Matcher node : nodes) {
       await(node, "/members", got -> got.body().equals("[\"a in x\",\"b in y\",\"c in z\"]"));

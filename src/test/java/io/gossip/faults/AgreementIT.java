@@ -55,7 +55,8 @@ class AgreementIT {
             .setEncrypt(GossipOptions.NO_ENCRYPTION)
             .setStorage(false)
             .setSeeds(HOSTS.stream().map(network::address).toList());
-    GossipClusterOptions options = new GossipClusterOptions().setGossip(gossip).setExpectNodes(2);
+    GossipClusterOptions options =
+        new GossipClusterOptions().setGossip(gossip).setSharedData("memory").setExpectNodes(2);
     nodes.get(host).start(network, options, CountNode.class, network.address(host));
   }
 

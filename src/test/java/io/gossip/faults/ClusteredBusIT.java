@@ -60,7 +60,8 @@ class ClusteredBusIT {
             .setEncrypt(GossipOptions.NO_ENCRYPTION)
             .setStorage(false)
             .setSeeds(LEFT.stream().map(network::address).toList());
-    GossipClusterOptions options = new GossipClusterOptions().setGossip(gossip);
+    GossipClusterOptions options =
+        new GossipClusterOptions().setGossip(gossip).setSharedData("memory").setExpectNodes(1);
     nodes.get(host).start(network, options, BusNode.class, host);
   }
 

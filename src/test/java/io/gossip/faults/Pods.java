@@ -121,6 +121,7 @@ final class Pods implements AutoCloseable {
           new GossipClusterOptions()
               .setGossip(gossip)
               .setEventBus(new ClusteredBusOptions().setPlain(true))
+              .setSharedData("memory")
               .setExpectNodes(hosts.size() * count / 2 + 1);
       if (i == 0) {
         options.setWeb(new WebOptions().setHost("0.0.0.0").setPort(WEB_PORT));

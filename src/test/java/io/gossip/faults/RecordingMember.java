@@ -74,9 +74,11 @@ public final class RecordingMember {
       GossipClusterOptions options =
           new GossipClusterOptions()
               .setGossip(gossip)
+              .setSharedData("memory")
+              .setExpectNodes(1)
               .setWeb(new WebOptions().setHost("0.0.0.0").setPort(WEB_PORT));
       if (features.contains(Feature.DURABLE)) {
-        options.setDataDirectory(gossip.getName() + "-data");
+        options.setSharedData("disk").setDataDirectory(gossip.getName() + "-data");
       }
       Application.run(
           features.contains(Feature.CONFIGURATION_FILE)

@@ -67,7 +67,8 @@ public final class ShopApp extends VerticleBase {
 
   /** Takes the cluster options as JSON. */
   public static void main(String[] args) {
-    GossipClusterOptions options = new GossipClusterOptions(new JsonObject(args[0]));
+    GossipClusterOptions options =
+        new GossipClusterOptions(new JsonObject(args[0])).setSharedData("memory").setExpectNodes(1);
     Application.run(
         new GossipClusterManager(options),
         // With few event loops, the blocked verticle would share one with the other services.

@@ -57,6 +57,8 @@ final class Site extends ProcessCluster<Host> {
             "gossip",
             JsonObject.of("name", name, "host", address, "seeds", seeds, "storage", false)
                 .put("encrypt", "none"),
+            "sharedData",
+            "disk",
             "dataDirectory",
             data,
             "expectNodes",

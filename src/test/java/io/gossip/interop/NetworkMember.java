@@ -84,7 +84,8 @@ public final class NetworkMember {
 
   private static NetworkMember clustered(GossipOptions gossip) {
     GossipClusterManager manager =
-        new GossipClusterManager(new GossipClusterOptions().setGossip(gossip));
+        new GossipClusterManager(
+            new GossipClusterOptions().setGossip(gossip).setSharedData("memory").setExpectNodes(1));
     VertxOptions options = new VertxOptions();
     // By default, Vert.x takes up to 40 s to give up a connection to an address that is gone.
     options.getEventBusOptions().setClusterPingInterval(500).setClusterPingReplyInterval(2_000);

@@ -80,6 +80,8 @@ class Jackson3Test {
     GossipClusterOptions options =
         new GossipClusterOptions()
             .setGossip(LoopbackPeers.options("a"))
+            .setSharedData("disk")
+            .setExpectNodes(1)
             .setDataDirectory(directory.toString());
     Vertx node =
         within(

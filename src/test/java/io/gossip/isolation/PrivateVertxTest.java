@@ -123,7 +123,11 @@ class PrivateVertxTest {
   @Test
   void aClusteredNodeLoadsProvidersOnlyForTheApplication() throws Exception {
     GossipClusterManager manager =
-        new GossipClusterManager(new GossipClusterOptions().setGossip(LoopbackPeers.options("a")));
+        new GossipClusterManager(
+            new GossipClusterOptions()
+                .setSharedData("memory")
+                .setExpectNodes(1)
+                .setGossip(LoopbackPeers.options("a")));
     running.add(within(60, Vertx.builder().withClusterManager(manager).buildClustered()));
 
     assertThat(LOADED).hasValue(SERVICES.size());

@@ -216,6 +216,8 @@ class CopiedStoreTest {
     GossipClusterManager manager =
         new GossipClusterManager(
             new GossipClusterOptions()
+                .setSharedData("memory")
+                .setExpectNodes(1)
                 .setGossip(unnamed("copy"))
                 .setStorage(new StorageOptions().setFile(rig.file("copy").toString())));
     Vertx node = within(30, Vertx.builder().withClusterManager(manager).buildClustered());

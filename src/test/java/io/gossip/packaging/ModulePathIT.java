@@ -62,8 +62,10 @@ class ModulePathIT {
     public static void main(String[] arguments) {
       GossipClusterOptions options =
           new GossipClusterOptions()
-              .setGossip(new GossipOptions().setHost("127.0.0.1").setPort(0).setStorage(false))
-              .setDataDirectory(arguments.length == 0 ? null : arguments[0]);
+              .setGossip(new GossipOptions().setHost("127.0.0.1").setPort(0).setStorage(false));
+      if (arguments.length > 0) {
+        options.setSharedData("disk").setExpectNodes(1).setDataDirectory(arguments[0]);
+      }
       try {
         use(
             Vertx.builder()

@@ -22,7 +22,7 @@ import java.util.Set;
 final class Deployment extends ProcessCluster<Machine> {
   private final Path root;
   private final List<String> seeds = new ArrayList<>();
-  private final JsonObject options = new JsonObject();
+  private final JsonObject options = JsonObject.of("sharedData", "memory", "expectNodes", 1);
   private final Set<Order> givenUp = new HashSet<>();
   private final Set<Order> foreignInvoices = new HashSet<>();
 
@@ -56,7 +56,12 @@ final class Deployment extends ProcessCluster<Machine> {
 
   void startDurable(Machine... some) throws IOException {
     for (Machine machine : some) {
-      machine.start(seeds, options.copy().put("dataDirectory", machine.directory().toString()));
+      machine.start(
+          seeds,
+          options
+              .copy()
+              .put("sharedData", "disk")
+              .put("dataDirectory", machine.directory().toString()));
     }
   }
 

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  */
 final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable {
   static final int SIZE = 3;
+  private static final String WITHOUT_MANAGER = "withoutManager";
 
   /** Detects hangs only, so it is far above what a busy machine needs. */
   static final long TIMEOUT_SECONDS = 300;
@@ -85,8 +86,7 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
 
     /** Runs durable members without a clustered Vert.x. */
     Template withoutManager() {
-      return withDataDirectory()
-          .with(JsonObject.of(SoakMember.OPTION, "disk", "expectNodes", SIZE));
+      return withDataDirectory().with(JsonObject.of(WITHOUT_MANAGER, true, "expectNodes", SIZE));
     }
 
     /** Keeps the peer store on a volume that survives restarts, as in the production checklist. */
@@ -194,12 +194,16 @@ final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable
     } else if (template.durable()) {
       options.put("dataDirectory", volumes.attach(name).toString());
     }
+    if (!options.containsKey(SoakNode.POSTGRES)) {
+      options.put("sharedData", template.durable() ? "disk" : "memory");
+    }
+    Class<?> main = options.remove(WITHOUT_MANAGER) == null ? SoakNode.class : SoakMember.class;
     ProcessBuilder java =
         ChildProcess.java(
             template.heapMiB(),
             template.classPath(),
             "-Dvertx.disableFileCPResolving=true",
-            (options.containsKey(SoakMember.OPTION) ? SoakMember.class : SoakNode.class).getName(),
+            main.getName(),
             options.encode());
     NodeProcess node = add(new NodeProcess(name, address, logs.resolve(process + ".log")));
     if (template.durable()) {

@@ -18,8 +18,6 @@ import org.slf4j.LoggerFactory;
  * turns to run the commands of {@link NodeProcess}.
  */
 public final class SoakMember extends VerticleBase {
-  static final String OPTION = "sharedData";
-
   private static final int INSTANCES = 4;
 
   private final List<SoakMember> started;

@@ -82,11 +82,8 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
             .setMaxDataBytes(DataAccidents.MAX_DATA_BYTES)
             .setMaxQueuedBytes(MAX_BYTES);
     if (!machine.foreign) {
-      if (cluster.setup.entry() != Setup.Entry.MANAGER
-          || cluster.setup.expectNodes() != GossipClusterOptions.DEFAULT_EXPECT_NODES) {
-        options.setExpectNodes(cluster.setup.expectNodes());
-      }
       options
+          .setExpectNodes(cluster.setup.expectNodes())
           .setVoters(cluster.voters)
           .setClient(!cluster.holdsData(machine))
           .setDataId(cluster.dataId);

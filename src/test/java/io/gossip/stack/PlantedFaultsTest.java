@@ -226,7 +226,10 @@ class PlantedFaultsTest {
 
   @Test
   void expectNodesThatDisablesTheWait() throws Exception {
-    plant("integration/cluster/GossipClusterOptions", "expectNodes > 1", "false");
+    plant(
+        "integration/cluster/GossipClusterOptions",
+        "return takeoverDelayMillis;",
+        "return expectNodes == null ? takeoverDelayMillis : 0;");
     assertReports(Scenario.TWO_NEW_NODES_MEET_EXPECT_NODES);
   }
 

@@ -4,6 +4,7 @@ import static io.gossip.Futures.within;
 
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
+import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.Managers;
@@ -87,6 +88,10 @@ final class BusyCluster {
 
   Node startNode(Consumer<GossipClusterManager> setup) throws Exception {
     return startNode(options(), setup);
+  }
+
+  Node startNodeWith(Agreement agreement) throws Exception {
+    return startNode(options().setSharedData(null), manager -> manager.agreement(agreement));
   }
 
   private Node startNode(GossipClusterOptions options, Consumer<GossipClusterManager> setup)

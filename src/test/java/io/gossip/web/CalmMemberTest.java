@@ -125,6 +125,8 @@ class CalmMemberTest {
     StorageOptions store = store("clustered");
     GossipClusterOptions options =
         new GossipClusterOptions()
+            .setSharedData("memory")
+            .setExpectNodes(1)
             .setGossip(options("clustered").setStorage(true))
             .setStorage(store);
     EventBusOptions loopback = new EventBusOptions().setHost("127.0.0.1");

@@ -68,7 +68,8 @@ class ClusterPageIT extends InTheBrowser {
 
   @Test
   void showsThatDataIsDurable(@TempDir Path directory) throws Exception {
-    GossipClusterOptions options = new Managers().options().setDataDirectory(directory.toString());
+    GossipClusterOptions options =
+        new Managers().options().setSharedData("disk").setDataDirectory(directory.toString());
     Vertx node =
         within(
             60,

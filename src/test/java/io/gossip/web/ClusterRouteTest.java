@@ -134,7 +134,7 @@ class ClusterRouteTest {
     PgConnectOptions unreachable =
         new PgConnectOptions().setHost("127.0.0.1").setPort(LoopbackPorts.next());
     Pool pool = PgBuilder.pool().connectingTo(unreachable).using(cluster.agent).build();
-    cluster.startNode(manager -> manager.agreement(new PostgresAgreement(pool)));
+    cluster.startNodeWith(new PostgresAgreement(pool));
     cluster.startAgent();
     JsonObject status = awaitStatus(cluster.agent, shared -> !shared.isEmpty());
     Schemas.assertValid("cluster", status);

@@ -142,7 +142,12 @@ final class DefaultMember implements AutoCloseable {
   }
 
   private static Vertx clustered(GossipOptions peer, WebOptions web) {
-    GossipClusterOptions options = new GossipClusterOptions().setGossip(peer).setWeb(web);
+    GossipClusterOptions options =
+        new GossipClusterOptions()
+            .setSharedData("memory")
+            .setExpectNodes(1)
+            .setGossip(peer)
+            .setWeb(web);
     return Vertx.builder()
         .withClusterManager(new GossipClusterManager(options))
         .buildClustered()

@@ -82,7 +82,7 @@ class FailingCallsTest {
     StorageOptions store = new StorageOptions().setFile(folder.resolve("node.db").toString());
     Vertx node =
         start(
-            new GossipClusterManager(managers.options().setStorage(store))
+            new GossipClusterManager(managers.withoutRaft().setStorage(store))
                 .agreement(new Backend()));
     within(60, agent.deployVerticle(new GossipVerticle(managers.options().getGossip())));
     // The node's history comes from its store, and the agent's from memory.
@@ -115,6 +115,7 @@ class FailingCallsTest {
             new GossipClusterManager(
                 managers
                     .options()
+                    .setSharedData("disk")
                     .setDataDirectory(folder.resolve("raft").toString())
                     .setMaxValueBytes(1_024)
                     .setMaxDataBytes(1L << 60)));

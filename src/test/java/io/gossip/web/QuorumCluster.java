@@ -40,8 +40,11 @@ final class QuorumCluster {
   void start(Path folder, int expectNodes, boolean durable) throws Exception {
     for (int i = 1; i <= 3; i++) {
       GossipClusterOptions options = managers.options().setExpectNodes(expectNodes);
+      if (expectNodes == 1) {
+        options.setTakeoverDelayMillis(0);
+      }
       if (durable) {
-        options.setDataDirectory(folder.resolve("raft-" + i).toString());
+        options.setSharedData("disk").setDataDirectory(folder.resolve("raft-" + i).toString());
       }
       if (i == 3) {
         options.setStorage(store(folder, "node.db"));

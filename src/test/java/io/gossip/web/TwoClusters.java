@@ -47,7 +47,7 @@ final class TwoClusters {
         GossipClusterOptions options = managers.options();
         options.getGossip().setName(name + i);
         if (folder != null) {
-          options.setDataDirectory(folder.resolve(name + i).toString());
+          options.setSharedData("disk").setDataDirectory(folder.resolve(name + i).toString());
         }
         GossipClusterManager manager = new GossipClusterManager(options);
         started.add(manager);

@@ -54,7 +54,11 @@ final class GossipCounters implements Counters {
 
   private static Vertx clustered(MemberSetup setup, GossipOptions gossip) throws TimeoutException {
     GossipClusterOptions cluster =
-        new GossipClusterOptions().setGossip(gossip).setClient(!setup.serves());
+        new GossipClusterOptions()
+            .setGossip(gossip)
+            .setSharedData("memory")
+            .setExpectNodes(1)
+            .setClient(!setup.serves());
     VertxOptions options = new VertxOptions();
     options.getEventBusOptions().setHost("127.0.0.1");
     return Vertx.builder()

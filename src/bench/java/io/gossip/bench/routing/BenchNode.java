@@ -84,7 +84,8 @@ public final class BenchNode {
     if (!host.equals(seed)) {
       options.setSeeds(List.of(seed + ":7946"));
     }
-    return new GossipClusterManager(new GossipClusterOptions().setGossip(options));
+    return new GossipClusterManager(
+        new GossipClusterOptions().setGossip(options).setSharedData("off"));
   }
 
   /**

@@ -42,7 +42,10 @@ class BusTest {
     Path config = folder.resolve(name + ".json");
     Files.writeString(
         config,
-        "{\"gossip\":{\"host\":\"127.0.0.1\",\"profile\":\"local\",\"port\":%d,\"seeds\":[%s]}}"
+        """
+        {"gossip": {"host": "127.0.0.1", "profile": "local", "port": %d, "seeds": [%s]},
+         "sharedData": "memory", "expectNodes": 1}
+        """
             .formatted(port, seeds));
     Process process =
         new ProcessBuilder(

@@ -44,6 +44,8 @@ public final class Main {
                     .setGossip(options)
                     .setStorage(storage)
                     .setWeb(web)
+                    .setSharedData("disk")
+                    .setExpectNodes(1)
                     .setDataDirectory(name))
             : Vertx.vertx();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));

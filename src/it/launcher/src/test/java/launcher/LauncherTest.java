@@ -84,6 +84,7 @@ class LauncherTest {
     stop(all, UNUSED_SETTING);
 
     for (Copy copy : all) {
+      copy.variables.put("GOSSIP_SHARED_DATA", "memory");
       copy.start(Shop.class, "-cluster");
     }
     awaitMembers(all, "ann alive", "bob alive", "cat alive");

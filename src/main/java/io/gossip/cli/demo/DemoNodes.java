@@ -42,6 +42,8 @@ final class DemoNodes implements PeerKind {
             new GossipClusterOptions()
                 .setGossip(gossip)
                 .setStorage(new StorageOptions().setFile(folder.resolve(name + ".db").toString()))
+                .setSharedData("disk")
+                .setExpectNodes(1)
                 .setDataDirectory(folder.resolve(name).toString())
                 .setMaxDataBytes(MAX_DATA_BYTES)
                 // At the end, all nodes stop together, so there is nobody to hand over to.

@@ -57,8 +57,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Each node publishes its event bus subscriptions, which are removed when it leaves or fails.
  * Cluster-wide maps, locks and counters require MicroRaft on the class path, or an {@link
- * Agreement}. High availability ({@code VertxOptions.setHAEnabled}) is not supported; use {@code
- * GossipClient.singleton} instead.
+ * Agreement}. With MicroRaft and no agreement, the start fails unless {@linkplain
+ * GossipClusterOptions#setSharedData sharedData} is set. High availability ({@code
+ * VertxOptions.setHAEnabled}) is not supported; use {@code GossipClient.singleton} instead.
  *
  * <p>Beyond loopback, the event bus needs {@linkplain GossipClusterOptions#setEventBus mutual TLS
  * or the choice of a plain bus}.
@@ -337,7 +338,7 @@ public final class GossipClusterManager implements ClusterManager {
     BusSecurity.check(configuration.options(), busOptions());
     member.registerIn(vertx, configuration.address());
     Agreement own = agreement;
-    DataOptions.check(configuration.options(), own != null);
+    DataOptions.checkForManager(configuration.options(), own != null);
     configuration.withAgreement(own == null ? null : () -> own).registerForManager(vertx);
     return ClusterNode.join(
         configuration.options(), before, updated, member, vertx, own, peerTransport);

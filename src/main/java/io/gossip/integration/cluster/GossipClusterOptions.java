@@ -27,7 +27,6 @@ public final class GossipClusterOptions {
   public static final int DEFAULT_CONFIRM_MILLIS = 10_000;
   public static final int DEFAULT_DRAIN_MILLIS = 2_000;
   public static final int DEFAULT_MAX_AVOIDED_PERCENT = 50;
-  public static final int DEFAULT_EXPECT_NODES = 1;
   public static final int DEFAULT_TAKEOVER_DELAY_MILLIS =
       (int) io.gossip.keyed.Settings.DEFAULT_TAKEOVER_DELAY_MILLIS;
   public static final int DEFAULT_VOTERS = 3;
@@ -58,7 +57,7 @@ public final class GossipClusterOptions {
   private int drainMillis = DEFAULT_DRAIN_MILLIS;
   private int maxAvoidedPercent = DEFAULT_MAX_AVOIDED_PERCENT;
   private @Nullable Integer expectNodes;
-  private @Nullable Integer takeoverDelayMillis;
+  private int takeoverDelayMillis = DEFAULT_TAKEOVER_DELAY_MILLIS;
   private int voters = DEFAULT_VOTERS;
   private int replaceMillis = DEFAULT_REPLACE_MILLIS;
   private int restartMillis = DEFAULT_RESTART_MILLIS;
@@ -110,7 +109,7 @@ public final class GossipClusterOptions {
     boolean off = Boolean.FALSE.equals(json.getValue("sharedData"));
     GossipClusterOptionsConverter.fromJson(
         OptionRule.typed(
-            off ? json.copy().putNull("sharedData") : json, GossipClusterOptions.class),
+            off ? json.copy().put("sharedData", "off") : json, GossipClusterOptions.class),
         this);
   }
 
@@ -254,23 +253,24 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * Gives a member that {@code Gossip.start} runs maps, locks and counters, which it keeps on
-   * {@code disk} or only in {@code memory}. It requires MicroRaft and {@code expectNodes}, and
-   * {@code disk} requires {@code dataDirectory}. The cluster manager has shared data without this
-   * option, but checks the same requirements if it is set. {@code off} is the same as no value.
+   * Gives the member maps, locks and counters, which it keeps on {@code disk} or only in {@code
+   * memory}. Both require MicroRaft and {@code expectNodes}, and {@code disk} requires {@code
+   * dataDirectory}. With {@code off}, the member does not use Raft. That is the default of {@code
+   * Gossip.start}, but a cluster manager with MicroRaft and no {@code Agreement} requires a value.
    *
    * @since 0.8.0
    */
   public GossipClusterOptions setSharedData(@Nullable String value) {
+    String mode = value != null && SettingText.off(value.strip()) ? "off" : value;
     sharedData =
-        value == null || SettingText.off(value.strip())
+        mode == null
             ? null
-            : OptionRule.oneOf("sharedData", value, List.of("disk", "memory", "off"));
+            : OptionRule.oneOf("sharedData", mode, List.of("disk", "memory", "off"));
     return this;
   }
 
   /**
-   * Returns {@code disk} or {@code memory}, or {@code null} if the option is unset.
+   * Returns {@code disk}, {@code memory} or {@code off}, or {@code null} if the option is unset.
    *
    * @since 0.8.0
    */
@@ -281,7 +281,8 @@ public final class GossipClusterOptions {
   /**
    * The directory in which this node stores maps, locks and counters, so that they survive a
    * restart of the whole cluster. It is created if necessary, and each node needs its own. If any
-   * node has one, only such nodes become voters. By default, the data is kept in memory only.
+   * node has one, only such nodes become voters. It is required if {@code sharedData} is {@code
+   * disk}.
    */
   public GossipClusterOptions setDataDirectory(@Nullable String value) {
     dataDirectory = value == null ? null : OptionRule.text("dataDirectory", value);
@@ -331,15 +332,14 @@ public final class GossipClusterOptions {
     return this;
   }
 
+  /** Returns 1 if the option is unset, which is possible only without Raft. */
   public int getExpectNodes() {
-    return expectNodes == null ? DEFAULT_EXPECT_NODES : expectNodes;
+    return Objects.requireNonNullElse(expectNodes, 1);
   }
 
   /**
    * How long a node that is cut off, or whose seeds are silent, waits before it creates the first
-   * Raft group, up to 3,600,000. It is not ready while it waits for its seeds. 0 disables the wait,
-   * and is the default if {@code expectNodes} is set to 1 without {@code sharedData}, which
-   * requires a value.
+   * Raft group, up to 3,600,000. It is not ready while it waits for its seeds. 0 disables the wait.
    */
   public GossipClusterOptions setTakeoverDelayMillis(int value) {
     takeoverDelayMillis = OptionRule.range("takeoverDelayMillis", value, 0, 3_600_000);
@@ -347,11 +347,7 @@ public final class GossipClusterOptions {
   }
 
   public int getTakeoverDelayMillis() {
-    return Objects.requireNonNullElse(
-        takeoverDelayMillis,
-        expectNodes == null || expectNodes > 1 || sharedData != null
-            ? DEFAULT_TAKEOVER_DELAY_MILLIS
-            : 0);
+    return takeoverDelayMillis;
   }
 
   /**

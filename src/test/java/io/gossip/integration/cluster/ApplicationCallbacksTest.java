@@ -62,13 +62,15 @@ class ApplicationCallbacksTest {
   }
 
   private GossipClusterManager observedManager() {
-    return managers
-        .next()
-        .before(
-            context -> {
-              record("verticle in the peer's Vert.x");
-              return Future.succeededFuture(peerVertx.complete(context.owner()));
-            });
+    return observed(managers.next());
+  }
+
+  private GossipClusterManager observed(GossipClusterManager manager) {
+    return manager.before(
+        context -> {
+          record("verticle in the peer's Vert.x");
+          return Future.succeededFuture(peerVertx.complete(context.owner()));
+        });
   }
 
   private void record(String callback) {
@@ -226,7 +228,7 @@ class ApplicationCallbacksTest {
 
   @Test
   void customAgreementIsCalledElsewhere() throws Exception {
-    Vertx vertx = start(observedManager().agreement(new RecordingAgreement()));
+    Vertx vertx = start(observed(managers.next(new RecordingAgreement())));
     Thread peer = peerThread();
     within(30, new LocalBus(vertx).request(new Addresses("gossip").stats(), new JsonObject()));
     within(30, vertx.sharedData().getAsyncMap("map").otherwiseEmpty());

@@ -47,7 +47,7 @@ class BrokenAgreementTest {
 
   @Test
   void failsTheStartOfItsNode() {
-    GossipClusterManager manager = new Managers().next().agreement(new Broken());
+    GossipClusterManager manager = new Managers().next(new Broken());
     Future<Vertx> start = Managers.start(manager, new VertxOptions());
     Exception why =
         assertThrows(IllegalStateException.class, () -> start.await(20, TimeUnit.SECONDS));

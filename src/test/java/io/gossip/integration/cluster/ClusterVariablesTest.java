@@ -249,7 +249,7 @@ class ClusterVariablesTest {
   void sharedDataCanBeOffInTheFile() {
     for (String off :
         List.of("sharedData: off", "sharedData: ${MODE:-off}", "{\"sharedData\": false}")) {
-      assertThat(read(off).getSharedData()).as(off).isNull();
+      assertThat(read(off).getSharedData()).as(off).isEqualTo("off");
     }
   }
 

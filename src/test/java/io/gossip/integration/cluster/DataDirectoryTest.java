@@ -56,7 +56,10 @@ class DataDirectoryTest {
   }
 
   private GossipClusterOptions options(String directory) {
-    return managers.options().setDataDirectory(folder.resolve(directory).toString());
+    return managers
+        .options()
+        .setSharedData("disk")
+        .setDataDirectory(folder.resolve(directory).toString());
   }
 
   private Vertx start(GossipClusterOptions options) throws Exception {

@@ -54,7 +54,7 @@ final class DataMembers extends ExternalResource implements AutoCloseable {
   }
 
   GossipClusterOptions inMemory(int expectNodes) {
-    return managers.options().setSharedData("memory").setExpectNodes(expectNodes);
+    return managers.options().setExpectNodes(expectNodes);
   }
 
   Member start(GossipClusterOptions options) throws TimeoutException {
@@ -99,7 +99,7 @@ final class DataMembers extends ExternalResource implements AutoCloseable {
             new Facade(
                 agreement == null
                     ? start(inMemory(count))
-                    : start(vertx(), managers.options(), agreement));
+                    : start(vertx(), managers.withoutRaft(), agreement));
       }
     } catch (IOException | TimeoutException e) {
       throw new AssertionError(e);

@@ -57,7 +57,7 @@ class EventBusCertificateTest {
 
   /** Starts a node that replies on the address of its name. */
   private Node start(String certificate) throws Exception {
-    GossipClusterOptions options = managers.options().setExpectNodes(1);
+    GossipClusterOptions options = managers.options().setTakeoverDelayMillis(0);
     String name = options.getGossip().getName();
     GossipClusterManager manager = new GossipClusterManager(options);
     Vertx vertx =

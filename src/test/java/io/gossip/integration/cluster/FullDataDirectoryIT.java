@@ -99,6 +99,8 @@ public class FullDataDirectoryIT {
     GossipClusterOptions options =
         new GossipClusterOptions()
             .setGossip(new GossipOptions().setHost("127.0.0.1").setPort(0).setStorage(false))
+            .setSharedData("disk")
+            .setExpectNodes(1)
             .setDataDirectory(disk.resolve("raft").toString());
     return Managers.start(new GossipClusterManager(options), new VertxOptions()).await();
   }

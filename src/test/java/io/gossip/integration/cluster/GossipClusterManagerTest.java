@@ -127,7 +127,7 @@ class GossipClusterManagerTest {
             return Future.failedFuture("not here");
           }
         };
-    GossipClusterManager manager = managers.next().agreement(own);
+    GossipClusterManager manager = managers.next(own);
     Vertx vertx = start(manager);
     vertx.sharedData().getLock("l").await(10, TimeUnit.SECONDS).release();
     Future<?> map = vertx.sharedData().getAsyncMap("m");
@@ -188,7 +188,12 @@ class GossipClusterManagerTest {
           List.of("127.0.0.1:" + seed.actualPort(), "127.0.0.1:" + silent.getLocalPort()));
       GossipClusterManager manager =
           new GossipClusterManager(
-              new GossipClusterOptions().setGossip(gossip).setJoinMillis(950).setStartAlone(false));
+              new GossipClusterOptions()
+                  .setGossip(gossip)
+                  .setSharedData("memory")
+                  .setExpectNodes(1)
+                  .setJoinMillis(950)
+                  .setStartAlone(false));
       start(manager);
       assertTrue(manager.isActive());
     } finally {
@@ -219,7 +224,12 @@ class GossipClusterManagerTest {
               .setProfile("wan") // It does not suspect the seed during the test.
               .setSeeds(List.of("127.0.0.1:" + seed.actualPort()));
       GossipClusterOptions options =
-          new GossipClusterOptions().setGossip(gossip).setJoinMillis(2_000).setStartAlone(false);
+          new GossipClusterOptions()
+              .setGossip(gossip)
+              .setSharedData("memory")
+              .setExpectNodes(1)
+              .setJoinMillis(2_000)
+              .setStartAlone(false);
       Throwable late =
           assertThrows(IllegalStateException.class, () -> start(new GossipClusterManager(options)));
       assertTrue(late.getMessage().contains("did not finish synchronizing"), late.getMessage());

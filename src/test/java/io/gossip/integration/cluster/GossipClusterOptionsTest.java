@@ -54,11 +54,11 @@ class GossipClusterOptionsTest {
           """
           {}                                           | 30000
           {"startAlone": true}                         | 30000
-          {"expectNodes": 1}                           | 0
+          {"expectNodes": 1}                           | 30000
           {"expectNodes": 2}                           | 30000
           {"expectNodes": 2, "takeoverDelayMillis": 7} | 7
           """)
-  void onlyAnExplicitExpectNodesOfOneDisablesTheWaitAlsoInCopies(String json, int millis) {
+  void expectNodesDoesNotAffectTheWaitAlsoInCopies(String json, int millis) {
     GossipClusterOptions options = new GossipClusterOptions(new JsonObject(json));
     assertEquals(millis, options.getTakeoverDelayMillis());
     assertEquals(millis, new GossipClusterOptions(options).getTakeoverDelayMillis());

@@ -65,7 +65,11 @@ public class GossipFaultToleranceTest extends FaultToleranceTest {
               .setStorage(false)
               .setSeeds(List.of(managers.seed()));
       GossipClusterOptions options =
-          new GossipClusterOptions().setGossip(gossip).setJoinMillis(Managers.JOIN_MILLIS);
+          new GossipClusterOptions()
+              .setGossip(gossip)
+              .setSharedData("memory")
+              .setExpectNodes(1)
+              .setJoinMillis(Managers.JOIN_MILLIS);
       Files.writeString(config, options.toJson().encode());
       return List.of(
           "-XX:TieredStopAtLevel=1",

@@ -42,6 +42,8 @@ public class KilledNodeIT {
     GossipClusterOptions options =
         new GossipClusterOptions()
             .setGossip(new GossipOptions().setHost("127.0.0.1").setPort(0).setStorage(false))
+            .setSharedData("disk")
+            .setExpectNodes(1)
             .setDataDirectory(args[0]);
     try {
       Vertx vertx = Managers.start(new GossipClusterManager(options), new VertxOptions()).await();

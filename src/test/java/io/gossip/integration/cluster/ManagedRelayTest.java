@@ -161,6 +161,7 @@ class ManagedRelayTest {
         new JsonObject()
             .put("gossip", managers.options().getGossip().setStorage(true).toJson())
             .put("storage", new JsonObject().put("file", folder.resolve("gossip.db").toString()))
+            .put("sharedData", "off")
             .put("web", new JsonObject().put("port", webPort));
     Vertx vertx = launch(Files.writeString(folder.resolve("vertx-gossip.json"), config.encode()));
     BlockingQueue<String> joins = joins(vertx);

@@ -21,7 +21,13 @@ public final class Managers {
   private int first;
   private int made;
 
-  public synchronized GossipClusterOptions options() {
+  /** Options for Raft in memory. One node may create the group, because all wait for the seed. */
+  public GossipClusterOptions options() {
+    return withoutRaft().setSharedData("memory").setExpectNodes(1);
+  }
+
+  /** Options that leave {@code sharedData} unset. */
+  public synchronized GossipClusterOptions withoutRaft() {
     int port = LoopbackPorts.next();
     GossipOptions gossip =
         new GossipOptions()
@@ -36,6 +42,10 @@ public final class Managers {
 
   public GossipClusterManager next() {
     return new GossipClusterManager(options());
+  }
+
+  public GossipClusterManager next(Agreement agreement) {
+    return new GossipClusterManager(withoutRaft()).agreement(agreement);
   }
 
   /** Starts a clustered Vert.x whose event bus listens on loopback. */

@@ -92,7 +92,7 @@ class MemberDataLifeTest {
   @Test
   void theRolloutThatEnablesTheOptionDoesNotStallAndTheNextLosesNothing() throws Exception {
     List<Member> running = new ArrayList<>();
-    members.start(members.managers.options()); // The seed, which stays.
+    members.start(members.managers.withoutRaft()); // The seed, which stays.
     for (int i = 0; i < 3; i++) {
       running.add(members.start(members.inMemory(3)));
       awaitReady(running.get(i));

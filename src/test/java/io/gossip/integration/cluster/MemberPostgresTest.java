@@ -38,7 +38,7 @@ public class MemberPostgresTest {
 
   private Member start() throws Exception {
     Vertx vertx = members.vertx();
-    return members.start(vertx, members.managers.options(), agreement(vertx));
+    return members.start(vertx, members.managers.withoutRaft(), agreement(vertx));
   }
 
   @Test

@@ -25,7 +25,7 @@ public class PostgresAgreementTest {
   public void aLockWhoseReleaseWasLostExpires() throws Exception {
     Vertx vertx =
         Vertx.builder()
-            .withClusterManager(new Managers().next().agreement(POSTGRES.agreement()))
+            .withClusterManager(new Managers().next(POSTGRES.agreement()))
             .buildClustered()
             .await(30, TimeUnit.SECONDS);
     Pool pool = PgBuilder.pool().connectingTo(POSTGRES.database()).build();
@@ -49,7 +49,7 @@ public class PostgresAgreementTest {
   public void anUnlimitedWaitDoesNotTimeOutAtOnce() throws Exception {
     Vertx vertx =
         Vertx.builder()
-            .withClusterManager(new Managers().next().agreement(POSTGRES.agreement()))
+            .withClusterManager(new Managers().next(POSTGRES.agreement()))
             .buildClustered()
             .await(30, TimeUnit.SECONDS);
     try {

@@ -33,7 +33,7 @@ public class PostgresAsyncMapTest extends ClusteredAsyncMapTest {
 
   @Override
   protected ClusterManager getClusterManager() {
-    return managers.next().agreement(POSTGRES.agreement());
+    return managers.next(POSTGRES.agreement());
   }
 
   @Override

@@ -27,7 +27,7 @@ public class PostgresAsynchronousLockTest extends ClusteredAsynchronousLockTest 
 
   @Override
   protected ClusterManager getClusterManager() {
-    return managers.next().agreement(POSTGRES.agreement());
+    return managers.next(POSTGRES.agreement());
   }
 
   @Override

@@ -64,7 +64,7 @@ final class PostgresNodes extends ExternalResource {
 
   /** Starts a node with a single event loop. Nodes share nothing but the database. */
   Vertx start(PostgresAgreement agreement) throws TimeoutException {
-    GossipClusterManager manager = new Managers().next().agreement(agreement);
+    GossipClusterManager manager = new Managers().next(agreement);
     Vertx node = within(40, Managers.start(manager, new VertxOptions().setEventLoopPoolSize(1)));
     nodes.add(node);
     return node;

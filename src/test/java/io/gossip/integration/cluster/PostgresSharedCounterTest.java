@@ -23,7 +23,7 @@ public class PostgresSharedCounterTest extends ClusteredSharedCounterTest {
 
   @Override
   protected ClusterManager getClusterManager() {
-    return managers.next().agreement(POSTGRES.agreement());
+    return managers.next(POSTGRES.agreement());
   }
 
   @Override

@@ -144,6 +144,8 @@ class ReadinessTableTest {
     List<String> named =
         seeds.stream().map(seed -> seed.equals(SELF) ? "127.0.0.1:" + port : seed).toList();
     return new GossipClusterOptions()
+        .setSharedData("memory")
+        .setExpectNodes(1)
         .setGossip(
             new GossipOptions()
                 .setHost("127.0.0.1")
@@ -161,9 +163,7 @@ class ReadinessTableTest {
     int web = LoopbackPorts.next();
     GossipClusterOptions options =
         options(LoopbackPorts.next(), setup.seeds()).setWeb(new WebOptions().setPort(web));
-    if (setup.expectNodes() > 1) {
-      options.setExpectNodes(setup.expectNodes());
-    }
+    options.setExpectNodes(setup.expectNodes());
     GossipClusterManager manager = new GossipClusterManager(options);
     long startedAt = now();
     nodes.add(Managers.start(manager, new VertxOptions()));

@@ -106,10 +106,10 @@ public class SharedDataContractTest {
     StoredClasses.allow();
     Managers managers = new Managers();
     for (int i = 0; i < 2; i++) {
-      GossipClusterManager manager = managers.next();
-      if (server instanceof PostgresServer postgres) {
-        manager.agreement(postgres.agreement());
-      }
+      GossipClusterManager manager =
+          server instanceof PostgresServer postgres
+              ? managers.next(postgres.agreement())
+              : managers.next();
       nodes.add(within(40, Managers.start(manager, new VertxOptions())));
     }
   }

@@ -24,7 +24,7 @@ class SilentDatabaseTest {
               .setDatabase("none")
               .setUser("nobody");
       Pool pool = PgBuilder.pool().connectingTo(database).build();
-      GossipClusterManager manager = new Managers().next().agreement(new PostgresAgreement(pool));
+      GossipClusterManager manager = new Managers().next(new PostgresAgreement(pool));
       Vertx vertx = Managers.start(manager, new VertxOptions()).await(20, TimeUnit.SECONDS);
       vertx.close().await(20, TimeUnit.SECONDS);
     }

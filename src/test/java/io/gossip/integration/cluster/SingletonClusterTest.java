@@ -69,7 +69,11 @@ class SingletonClusterTest {
     if (exclusive) {
       GossipClusterManager manager =
           new GossipClusterManager(
-              new GossipClusterOptions().setGossip(gossip).setJoinMillis(Managers.JOIN_MILLIS));
+              new GossipClusterOptions()
+                  .setGossip(gossip)
+                  .setSharedData("memory")
+                  .setExpectNodes(1)
+                  .setJoinMillis(Managers.JOIN_MILLIS));
       Vertx vertx = await(Managers.start(manager, new VertxOptions()));
       node = new Node(vertx, manager.peer(), "");
     } else {

@@ -74,7 +74,7 @@ class SnapshotTest {
   }
 
   private Vertx durable(String directory) throws Exception {
-    return start(managers.options().setDataDirectory(path(directory)));
+    return start(managers.options().setSharedData("disk").setDataDirectory(path(directory)));
   }
 
   private static String web(Vertx vertx, WebOptions options) throws Exception {

@@ -94,7 +94,7 @@ class WithoutEngineTest {
           (UnaryOperator<String>)
               own.loadClass(Node.class.getName())
                   .getConstructor(String.class)
-                  .newInstance(managers.options().toJson().encode());
+                  .newInstance(managers.withoutRaft().toJson().encode());
       assertEquals(
           "without", with.eventBus().request("here", "").await(10, TimeUnit.SECONDS).body());
       Counter counter = with.sharedData().getCounter("c").await(10, TimeUnit.SECONDS);
@@ -103,7 +103,8 @@ class WithoutEngineTest {
       assertTrue(refusal.contains(cause), refusal);
       assertEquals(2, counter.incrementAndGet().await(10, TimeUnit.SECONDS));
 
-      String durable = managers.options().setDataDirectory(directory.toString()).toJson().encode();
+      String durable =
+          managers.withoutRaft().setDataDirectory(directory.toString()).toJson().encode();
       Constructor<?> node = own.loadClass(Node.class.getName()).getConstructor(String.class);
       Throwable failure =
           assertThrows(InvocationTargetException.class, () -> node.newInstance(durable)).getCause();

@@ -64,7 +64,12 @@ public record Configuration(
 
   /** Whether {@code Gossip.start} gives the member maps, locks and counters. */
   public boolean sharesData() {
-    return options.getSharedData() != null || agreement != null;
+    return usesRaft() || agreement != null;
+  }
+
+  /** Whether the option {@code sharedData} is {@code disk} or {@code memory}. */
+  public boolean usesRaft() {
+    return options.getSharedData() != null && !options.getSharedData().equals("off");
   }
 
   /** Returns the settings of the cluster manager, if this library clusters the instance. */

@@ -6,13 +6,13 @@ import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.calls.ObservedCalls;
 import io.gossip.integration.cluster.eventbus.ClusterNodes;
-import io.gossip.integration.cluster.replicated.EngineVersion;
 import io.gossip.integration.cluster.replicated.ProblemReporter;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.integration.cluster.replicated.RaftPeer;
 import io.gossip.keyed.MinorityWait;
 import io.gossip.member.Bytes;
+import io.gossip.node.NodeListener;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -34,17 +34,23 @@ public final class DataNode {
   /** The limit for a custom agreement to leave, and the margin on top of Raft's own limit. */
   static final long LEAVE_MILLIS = 3_000;
 
+  /** What a node without a backend needs. */
+  static final String REMEDY =
+      "add the MicroRaft dependency and set the option sharedData to disk or memory, or configure an Agreement";
+
   private final RaftPeer peer;
   private final ClusterNodes nodes;
   private final Monitoring monitoring;
   private final ObservedCalls calls;
   private final RaftHost raft;
+  private final RaftRefusals refusals;
+  private final @Nullable String raftRemedy;
   private final @Nullable Agreement agreement;
   private volatile String id = "";
   private volatile Runnable withdrawReports = () -> {};
 
   /**
-   * Creates a node. Add {@code nodes} and then {@link #raft} to the listeners of the peer.
+   * Creates a node. Add {@code nodes} and then {@link #listener} to the listeners of the peer.
    *
    * @param own the application's backend; {@code null} for Raft
    * @throws IllegalArgumentException if the options contradict each other
@@ -62,8 +68,10 @@ public final class DataNode {
     this.calls = new ObservedCalls(monitoring.calls(), peer::nanos);
     MinorityWait wait = new MinorityWait(options.getTakeoverDelayMillis(), peer::seedSearch);
     this.raft = new RaftHost(peer, nodes, DataOptions.settings(options), wait);
+    this.refusals = new RaftRefusals(peer, raft);
+    this.raftRemedy = DataOptions.remedy(options);
     this.agreement =
-        own == null && RaftHost.ENGINE
+        own == null && raftRemedy == null
             ? new RaftAgreement(promises, raft, options.getHandoverMillis())
             : own;
     monitoring.expectedNodes(options.getExpectNodes());
@@ -77,8 +85,21 @@ public final class DataNode {
   public Future<Void> join(String run) {
     id = VertxNode.id(peer.name(), run);
     nodes.joined(peer.name(), id);
-    return raft.joined(id)
+    return startRaft()
         .onSuccess(started -> withdrawReports = new ProblemReporter(raft, calls).start(monitoring));
+  }
+
+  private Future<Void> startRaft() {
+    if (raftRemedy == null) {
+      return raft.joined(id);
+    }
+    refusals.joined(id);
+    return Future.succeededFuture();
+  }
+
+  /** Receives the events of the peer. */
+  NodeListener listener() {
+    return raftRemedy == null ? raft : refusals;
   }
 
   /**
@@ -145,7 +166,7 @@ public final class DataNode {
 
   /** Removes this node's options and reports from its member, which may outlast it. */
   void withdraw() {
-    monitoring.expectedNodes(GossipClusterOptions.DEFAULT_EXPECT_NODES);
+    monitoring.expectedNodes(1);
     withdrawReports.run();
   }
 
@@ -183,7 +204,7 @@ public final class DataNode {
                 "Cannot get cluster-wide "
                     + what
                     + ": "
-                    + EngineVersion.remedy()
+                    + raftRemedy
                     + " on all nodes, or configure an Agreement. For data local to this node, use SharedData."
                     + local));
   }
@@ -198,7 +219,7 @@ public final class DataNode {
     return raft;
   }
 
-  /** The backend; {@code null} with neither MicroRaft nor an agreement of the application. */
+  /** The backend; {@code null} with neither Raft nor an agreement of the application. */
   public @Nullable Agreement agreement() {
     return agreement;
   }

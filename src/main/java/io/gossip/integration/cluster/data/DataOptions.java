@@ -5,21 +5,46 @@ import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.replicated.EngineVersion;
 import io.gossip.raft.model.Limits;
 import io.gossip.raft.model.Settings;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks the options of shared data against each other, and derives Raft's settings. */
 public final class DataOptions {
+  private static final Logger LOG =
+      LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
+
   private DataOptions() {}
 
   /**
-   * Checks what the option {@code sharedData} requires, if it is set. Each requirement replaces a
-   * default of the cluster manager with which data could be lost or a lock be held twice.
+   * Like {@link #check}, but requires a choice if Raft could run. No default is safe: nodes that
+   * start apart would each create their own data, and an upgraded node without Raft would not take
+   * over the data of the nodes that it replaces.
+   */
+  public static void checkForManager(GossipClusterOptions options, boolean ownAgreement) {
+    if (options.getSharedData() == null && !ownAgreement && EngineVersion.remedy() == null) {
+      throw new IllegalArgumentException(
+          "sharedData must be set for a cluster manager that has MicroRaft and no Agreement, was"
+              + " unset. For cluster-wide maps, locks and counters, set sharedData to disk (with"
+              + " dataDirectory) or memory, and expectNodes to the smallest usual number of nodes."
+              + " For only the event bus, set sharedData to off");
+    }
+    check(options, ownAgreement);
+    if (off(options) && options.getDataDirectory() != null) {
+      LOG.warn("Ignoring dataDirectory, because sharedData is off");
+    }
+  }
+
+  /**
+   * Checks what the option {@code sharedData} requires, if it is {@code disk} or {@code memory}.
+   * Without these requirements, data could be lost or a lock be held twice.
    *
    * @param ownAgreement whether the application has passed a backend
    * @throws RuntimeException with the remedy
    */
   public static void check(GossipClusterOptions options, boolean ownAgreement) {
     String mode = options.getSharedData();
-    if (mode == null) {
+    if (mode == null || off(options)) {
       return;
     }
     if (ownAgreement) {
@@ -42,6 +67,20 @@ public final class DataOptions {
     }
   }
 
+  static boolean off(GossipClusterOptions options) {
+    return "off".equals(options.getSharedData());
+  }
+
+  /** What the application must do before Raft runs on this node; {@code null} if it does. */
+  static @Nullable String remedy(GossipClusterOptions options) {
+    String engine = EngineVersion.remedy();
+    String option = "set the options sharedData (disk or memory) and expectNodes";
+    if (!off(options)) {
+      return engine;
+    }
+    return engine == null ? option : engine + ", and " + option;
+  }
+
   /** Returns the options that also apply to a member with the application's own backend. */
   static GossipClusterOptions withoutRaft(GossipClusterOptions options) {
     return new GossipClusterOptions()
@@ -51,7 +90,12 @@ public final class DataOptions {
         .setConfirmMillis(options.getConfirmMillis());
   }
 
-  /** Throws an {@link IllegalArgumentException} if the options contradict each other. */
+  /**
+   * Returns Raft's settings. A node without Raft is a client, so that the others do not count it
+   * towards {@code expectNodes}.
+   *
+   * @throws IllegalArgumentException if the options contradict each other
+   */
   static Settings settings(GossipClusterOptions options) {
     int restartMillis = options.getRestartMillis();
     if (options.getDataDirectory() != null && restartMillis != 0) {
@@ -73,7 +117,7 @@ public final class DataOptions {
         options.getReplaceMillis(),
         restartMillis == 0 ? Long.MAX_VALUE : restartMillis,
         limits,
-        options.isClient(),
+        options.isClient() || remedy(options) != null,
         options.getDataId());
   }
 }

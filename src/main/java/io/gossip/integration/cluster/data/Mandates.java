@@ -84,7 +84,7 @@ final class Mandates {
       Consumer<Answer> denied) {
     Agreement used = agreement.get();
     if (used == null) {
-      denied.accept(noConsensus("add the MicroRaft dependency or configure an Agreement"));
+      denied.accept(noConsensus(DataNode.REMEDY));
       return;
     }
     // A candidate expects an answer in time, and asks again by itself.

@@ -49,7 +49,7 @@ public final class PeerData {
 
   /** These must follow the {@link ClusterNodes} among the listeners of the peer. */
   public List<NodeListener> listeners() {
-    return List.of(raftPeer, node.raft());
+    return List.of(raftPeer, node.listener());
   }
 
   /**
@@ -67,7 +67,7 @@ public final class PeerData {
 
   private Future<?> openDirectory(InnerPeer peer) {
     String path = peer.options().getDataDirectory();
-    return path == null
+    return path == null || DataOptions.off(peer.options())
         ? Future.succeededFuture()
         : peer.call(
             () ->

@@ -5,7 +5,6 @@ import io.gossip.bus.SnapshotRequest;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.PostgresAgreement;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
-import io.gossip.integration.cluster.replicated.EngineVersion;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.integration.cluster.replicated.SnapshotTransfers;
@@ -45,7 +44,8 @@ final class RaftAdmin implements SharedDataAdmin {
       return new RaftAdmin(peer, host, raft);
     }
     if (agreement == null) {
-      return SharedDataAdmin.refusing("this node has no shared data; " + EngineVersion.remedy());
+      return SharedDataAdmin.refusing(
+          "this node has no shared data; " + DataOptions.remedy(peer.options()));
     }
     return SharedDataAdmin.refusing(
         agreement instanceof PostgresAgreement

@@ -29,7 +29,7 @@ final class Rosters {
   Future<JsonObject> serve(Object body) {
     Agreement used = agreement.get();
     if (used == null) {
-      throw FailureCode.CONFLICT.failure("add the MicroRaft dependency or configure an Agreement");
+      throw FailureCode.CONFLICT.failure(DataNode.REMEDY);
     }
     return used.<String, String>map(MAP)
         .compose(map -> serve(used, map, (JsonObject) body))

@@ -83,7 +83,7 @@ public final class ProblemReporter {
       published.observe(null, List.of(), host.now());
       return;
     }
-    Consensus consensus = RaftHost.ENGINE ? host.inUse() : null;
+    Consensus consensus = host.inUse();
     DataDirectory directory = host.directory();
     host.check().diskNotice(directory == null ? "" : directory.storage().disk().notice());
     report =

@@ -18,7 +18,7 @@ final class RaftStats {
   private RaftStats() {}
 
   static void addTo(JsonObject stats, RaftHost host) {
-    Consensus started = RaftHost.ENGINE ? host.inUse() : null;
+    Consensus started = host.inUse();
     GroupView group = started == null ? null : started.status().group();
     if (started != null && group != null) {
       add(stats, started, group, host);
