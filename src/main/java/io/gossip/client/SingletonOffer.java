@@ -7,6 +7,8 @@ import io.gossip.bus.internal.Shutdown;
 import io.gossip.singleton.Candidate;
 import io.gossip.singleton.Election;
 import io.gossip.singleton.Marker;
+import io.gossip.bus.internal.Contexts;
+import io.gossip.singleton.Move;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -105,7 +107,7 @@ final class SingletonOffer implements SingletonDeployment, Deployable, Shutdown.
   @Override
   public Future<Void> end() {
     if (closing.compareAndSet(false, true)) {
-      candidate.close(closed::complete);
+      candidate.close(Contexts.closing(vertx) ? Move.Reason.LEFT : Move.Reason.WITHDRAWN, closed::complete);
     }
     return closed.future();
   }

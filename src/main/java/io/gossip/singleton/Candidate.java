@@ -68,6 +68,10 @@ public final class Candidate {
   private @Nullable Grant mandate;
   private @Nullable Claim claim;
   private @Nullable Turn turn;
+
+  /** Why this member has stopped its last instance; null from the start of the next. */
+  private Move.@Nullable Reason stopped;
+
   private Runnable cancelWait = () -> {};
   private boolean waitLogged;
   private long term;
@@ -75,7 +79,10 @@ public final class Candidate {
   private boolean admitted;
   private boolean resting;
   private int leaves;
-  private boolean closed;
+
+  /** Why this candidate was closed; null while it is open. */
+  private Move.@Nullable Reason closed;
+
   private volatile @Nullable String deploymentID;
   private volatile long startedAt;
 
@@ -118,7 +125,7 @@ public final class Candidate {
 
   /** Makes this the member's candidate. Until then it only observes. */
   public void admit() {
-    change(() -> admitted = !closed);
+    change(() -> admitted = closed == null);
   }
 
   /** Returns the ID of the running instance. */
@@ -156,8 +163,8 @@ public final class Candidate {
   }
 
   /** Stops the instance and withdraws for good. Call it once. */
-  public void close(Runnable done) {
-    whenIdle(() -> closed = true, () -> dismiss(done));
+  public void close(Move.Reason reason, Runnable done) {
+    whenIdle(() -> closed = reason, () -> dismiss(done));
   }
 
   private void dismiss(Runnable done) {
@@ -183,7 +190,7 @@ public final class Candidate {
 
   /** Takes the next step. Called after every change. */
   private void update() {
-    boolean candidate = admitted && !closed && leaves == 0 && markers.selfLive();
+    boolean candidate = admitted && closed == null && leaves == 0 && markers.selfLive();
     boolean eligible = candidate && !resting;
     if (turn != null) {
       boolean entitled = markers.selfLive() && entitled(turn);
@@ -193,6 +200,7 @@ public final class Candidate {
       }
       if (!turn.revoked && !(eligible && entitled)) {
         turn.revoked = true;
+        stopped = reasonToStop(turn);
         deploymentID = null;
         service.stop();
       }
@@ -203,7 +211,7 @@ public final class Candidate {
     }
     if (admitted) {
       boolean exclusive = turn != null && turn.mandate.agreed();
-      markers.publish(new Marker(phase(), term, exclusive, overlaps.evidence()));
+      markers.publish(new Marker(phase(), term, exclusive, overlaps.evidence(), stopped));
     }
     vacancy.update(candidate && deploymentID == null && markers.running().isEmpty());
     if (turn == null && election == null && !withdrawing) {
@@ -211,6 +219,16 @@ public final class Candidate {
       awaitingIdle.clear();
       waiting.forEach(Runnable::run);
     }
+  }
+
+  private Move.Reason reasonToStop(Turn current) {
+    if (closed != null) {
+      return closed;
+    }
+    if (leaves > 0 || !markers.selfLive()) {
+      return Move.Reason.LEFT;
+    }
+    return current.mandate.agreed() ? Move.Reason.UNCONFIRMED : Move.Reason.SUPERSEDED;
   }
 
   private boolean entitled(Turn current) {
@@ -303,6 +321,7 @@ public final class Candidate {
             : Math.max(term, markers.highestTerm()) + 1;
     Turn begun = new Turn(granted, host.now());
     turn = begun;
+    stopped = null;
     service.start(
         granted,
         id -> {
@@ -322,8 +341,12 @@ public final class Candidate {
     turn = null;
     deploymentID = null;
     withdraw(); // the next instance needs a new mandate, and with it a greater token
-    if (ended.revoked && startFailure == null) {
-      host.log(Level.INFO, "Stopped singleton " + name, null);
+    if (stopped != null && startFailure == null) {
+      boolean intended = stopped == Move.Reason.WITHDRAWN || stopped == Move.Reason.LEFT;
+      host.log(
+          intended ? Level.INFO : Level.WARNING,
+          "Stopped singleton %s because %s".formatted(name, stopped.explain("this member")),
+          null);
       return;
     }
     if (startFailure != null) {

@@ -1,6 +1,7 @@
 package io.gossip.singleton;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a candidate for a singleton verticle publishes in the state key {@code singleton.NAME}.
@@ -9,14 +10,15 @@ import java.util.Locale;
  *     lower than any if it was in the minority
  * @param exclusive whether the instance has a mandate by consensus
  * @param evidence affects no decision
+ * @param stopped why the member has stopped its last instance; null if it has not
  */
-public record Marker(Phase phase, long term, boolean exclusive, OverlapEvidence evidence) {
+public record Marker(Phase phase, long term, boolean exclusive, OverlapEvidence evidence, Move.@Nullable Reason stopped) {
   /** The prefix of the state key and of the leader election's task. The name follows. */
   public static final String PREFIX = "singleton.";
 
   /** Creates a marker without evidence of an overlap. */
   public Marker(Phase phase, long term, boolean exclusive) {
-    this(phase, term, exclusive, OverlapEvidence.NONE);
+    this(phase, term, exclusive, OverlapEvidence.NONE, null);
   }
 
   /** The phases of a candidate. */

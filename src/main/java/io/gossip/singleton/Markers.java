@@ -73,6 +73,9 @@ final class Markers {
     if (marker == null) {
       return Move.Reason.WITHDRAWN;
     }
+    if (marker.stopped() != null) {
+      return marker.stopped();
+    }
     return marker.phase() == Phase.FAILED ? Move.Reason.ENDED : Move.Reason.STOPPED;
   }
 

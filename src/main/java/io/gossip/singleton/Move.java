@@ -1,5 +1,8 @@
 package io.gossip.singleton;
 
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,13 +14,39 @@ import org.jspecify.annotations.Nullable;
 public record Move(long at, String from, @Nullable String to, Reason reason) {
   /** Why an instance ended. Each reason is more specific than those before it. */
   public enum Reason {
-    /** The member is still a candidate. It lost its mandate, or another instance prevailed. */
+    /** The member has not said why. */
     STOPPED,
-    /** The member is no longer a candidate. */
     WITHDRAWN,
-    /** The application undeployed the instance. */
     ENDED,
     LEFT,
-    FAILED
+    FAILED,
+    SUPERSEDED,
+    UNCONFIRMED;
+
+    /** Returns the reason with this name in JSON, unless it is unknown. */
+    public static Optional<Reason> of(@Nullable Object text) {
+      return Arrays.stream(values()).filter(reason -> reason.text().equals(text)).findFirst();
+    }
+
+    /** Returns the name in JSON. */
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the clause that follows "because" in the log and on the dashboard. */
+    public String explain(String member) {
+      return switch (this) {
+        case STOPPED -> member + " stopped its instance";
+        case WITHDRAWN -> member + " is no longer a candidate";
+        case ENDED -> "the application undeployed it on " + member;
+        case LEFT -> member + " left the cluster";
+        case FAILED -> member + " was declared failed";
+        case SUPERSEDED -> "another instance took precedence over the one on " + member;
+        case UNCONFIRMED ->
+            "shared data no longer confirmed that "
+                + member
+                + " may run it (a lost quorum, a network partition or a pause)";
+      };
+    }
   }
 }

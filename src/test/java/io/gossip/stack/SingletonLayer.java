@@ -16,6 +16,7 @@ import io.gossip.singleton.Candidate;
 import io.gossip.singleton.Encoding;
 import io.gossip.singleton.Host;
 import io.gossip.singleton.LiveKey;
+import io.gossip.singleton.Move;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger.Level;
@@ -55,7 +56,7 @@ final class SingletonLayer implements Host, Shutdown.Singleton {
 
   @Override
   public Future<Void> end() {
-    return Future.<Void>future(done -> candidate.close(done::complete))
+    return Future.<Void>future(done -> candidate.close(Move.Reason.LEFT, done::complete))
         .onComplete(closed -> ended = true);
   }
 

@@ -71,7 +71,7 @@ class OverlapHistoryTest {
 
   private void publish(Phase phase, List<Outlived> outlived, List<Overlap> overlaps) {
     OverlapEvidence evidence = new OverlapEvidence(OptionalLong.empty(), outlived, overlaps);
-    gossip.state("api-1", KEY, SingletonMarker.toJson(new Marker(phase, 9, false, evidence)));
+    gossip.state("api-1", KEY, SingletonMarker.toJson(new Marker(phase, 9, false, evidence, null)));
   }
 
   private OverlapEvidence awaitOwn(Predicate<Marker> condition) throws Exception {

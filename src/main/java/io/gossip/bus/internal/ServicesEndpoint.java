@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -146,7 +145,7 @@ public final class ServicesEndpoint implements MemberCalls.Endpoint {
                         .put("ageMillis", now - move.at())
                         .put("from", move.from())
                         .put("to", move.to())
-                        .put("reason", move.reason().name().toLowerCase(Locale.ROOT))));
+                        .put("reason", move.reason().text())));
     lastError(List.of(CallKind.SINGLETON_START), name)
         .ifPresent(error -> json.put("lastError", error));
     return json;

@@ -6,6 +6,7 @@ import io.gossip.member.StateEntry;
 import io.gossip.singleton.Encoding;
 import io.gossip.singleton.Marker;
 import io.gossip.singleton.Marker.Phase;
+import io.gossip.singleton.Move;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.Optional;
@@ -41,12 +42,14 @@ public final class SingletonMarker implements Encoding {
 
   /** Returns the value of the state key. */
   public static JsonObject toJson(Marker marker) {
-    return new JsonObject()
+    JsonObject json = new JsonObject()
         .put(TransientKeys.FIELD, true)
         .put("phase", marker.phase().text())
         .put("term", marker.term())
         .put("exclusive", marker.exclusive())
         .mergeIn(OverlapJson.encode(marker.evidence()));
+    Move.Reason stopped = marker.stopped();
+    return stopped == null ? json : json.put("stopped", stopped.text());
   }
 
   /** Reads an entry. The result is empty if it is not a marker, such as an application's key. */
@@ -59,9 +62,10 @@ public final class SingletonMarker implements Encoding {
       return Optional.empty();
     }
     boolean exclusive = Boolean.TRUE.equals(json.getValue("exclusive"));
+    Move.Reason stopped = Move.Reason.of(json.getValue("stopped")).orElse(null);
     return Arrays.stream(Phase.values())
         .filter(phase -> phase.text().equals(json.getValue("phase")))
         .findFirst()
-        .map(phase -> new Marker(phase, term.longValue(), exclusive, OverlapJson.decode(json)));
+        .map(phase -> new Marker(phase, term.longValue(), exclusive, OverlapJson.decode(json), stopped));
   }
 }

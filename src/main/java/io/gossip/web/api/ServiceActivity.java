@@ -2,6 +2,7 @@ package io.gossip.web.api;
 
 import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.KeyedFigures;
+import io.gossip.singleton.Move;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
@@ -148,14 +149,7 @@ final class ServiceActivity {
   private JsonObject move(JsonObject reported) {
     String from = reported.getString("from");
     String reason = reported.getString("reason");
-    String text =
-        switch (reason) {
-          case "failed" -> from + " was declared failed";
-          case "left" -> from + " left the cluster";
-          case "ended" -> "the application undeployed it on " + from;
-          case "withdrawn" -> from + " is no longer a candidate";
-          default -> from + " stopped its instance";
-        };
+    String text = Move.Reason.of(reason).orElse(Move.Reason.STOPPED).explain(from);
     JsonObject move = JsonObject.of("at", now - reported.getLong("ageMillis"), "from", from);
     if (reported.getString("to") != null) {
       move.put("to", reported.getString("to"));
