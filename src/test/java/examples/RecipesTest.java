@@ -25,7 +25,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,11 +37,6 @@ class RecipesTest {
 
   private final ThreeMembers members = new ThreeMembers();
 
-  @BeforeEach
-  void start() throws Exception {
-    members.start();
-  }
-
   @AfterEach
   void close() throws Exception {
     members.close();
@@ -50,6 +44,7 @@ class RecipesTest {
 
   @Test
   void everyInstanceListsAllMembers() throws Exception {
+    members.start();
     assertThat(members.run((vertx, client) -> ExistingApplication.countAlive(vertx)))
         .containsOnly(3L);
     assertThat(members.run((vertx, client) -> new Needs(vertx).group().map(List::size)))
@@ -58,6 +53,7 @@ class RecipesTest {
 
   @Test
   void everyInstanceReceivesAMembershipChange() throws Exception {
+    members.start();
     List<String> typed = new CopyOnWriteArrayList<>();
     List<String> json = new CopyOnWriteArrayList<>();
     members.register(vertx -> new Needs(vertx).changes(typed::add));
@@ -73,6 +69,7 @@ class RecipesTest {
 
   @Test
   void everyInstanceDropsTheSessionsOfARestartedMember() throws Exception {
+    members.start();
     List<Map<String, Integer>> sessions =
         members.run(
             (vertx, client) -> {
@@ -91,6 +88,7 @@ class RecipesTest {
 
   @Test
   void anEventEvictsAKeyFromTheCacheOfEveryInstance() throws Exception {
+    members.start();
     List<Map<String, Integer>> caches = new CopyOnWriteArrayList<>();
     List<Calls> calls =
         members.run(
@@ -108,6 +106,7 @@ class RecipesTest {
 
   @Test
   void everyInstanceCountsTheSessionsOfEachMemberOnce() throws Exception {
+    members.start();
     AtomicInteger ids = new AtomicInteger();
     List<Calls> calls =
         members.run(
@@ -125,6 +124,7 @@ class RecipesTest {
 
   @Test
   void everyInstanceReceivesAFlag() throws Exception {
+    members.start();
     List<Object> flags = new CopyOnWriteArrayList<>();
     members.register(vertx -> new Needs(vertx).flag(flags::add));
 
@@ -135,6 +135,7 @@ class RecipesTest {
 
   @Test
   void everyInstanceReceivesAnEvent() throws Exception {
+    members.start();
     List<JsonObject> events = new CopyOnWriteArrayList<>();
     members.register(vertx -> new Needs(vertx).events(events::add));
 
@@ -146,6 +147,7 @@ class RecipesTest {
 
   @Test
   void eachMemberRespondsToAQueryOnce() throws Exception {
+    members.start();
     members.run((vertx, client) -> InAPool.talk(vertx, event -> {}));
 
     assertThat(
@@ -156,6 +158,7 @@ class RecipesTest {
 
   @Test
   void oneInstanceRunsTheJobAndOneTakesOver() throws Exception {
+    members.startWithSharedData();
     AtomicInteger instances = new AtomicInteger();
     List<Integer> runs = new CopyOnWriteArrayList<>();
     members.run(
@@ -175,6 +178,7 @@ class RecipesTest {
 
   @Test
   void oneSchedulerRequestsAReport() throws Exception {
+    members.startWithSharedData();
     AtomicInteger reports = new AtomicInteger();
     members
         .all()
@@ -189,6 +193,7 @@ class RecipesTest {
 
   @Test
   void everyInstanceCallsTheSameSingleton() throws Exception {
+    members.startWithSharedData();
     List<Integer> numbers =
         members.run(
             (vertx, client) ->
@@ -215,6 +220,7 @@ class RecipesTest {
 
   @Test
   void withoutSharedDataEveryInstanceOfTheFirstMemberLeads() throws Exception {
+    members.start();
     List<Leadership> candidates =
         members.run((vertx, client) -> Future.succeededFuture(client.leader("cron")));
 
@@ -226,6 +232,7 @@ class RecipesTest {
 
   @Test
   void aRateLimitOfFiveAllowsFiveRequests() throws Exception {
+    members.start();
     List<Integer> ports =
         members.run(
             (vertx, client) -> {
@@ -249,6 +256,7 @@ class RecipesTest {
 
   @Test
   void aKeyedServiceCountsEachViewOnce() throws Exception {
+    members.startWithSharedData();
     members.run(
         (vertx, client) ->
             client
@@ -266,6 +274,7 @@ class RecipesTest {
 
   @Test
   void aSetKeepsTheElementOfEveryInstance() throws Exception {
+    members.start();
     AtomicInteger flags = new AtomicInteger();
     members.run(
         (vertx, client) ->
@@ -280,12 +289,14 @@ class RecipesTest {
 
   @Test
   void everyInstanceWritesARegister() throws Exception {
+    members.start();
     assertThat(members.run((vertx, client) -> SharedValues.limit(vertx, "gossip")))
         .allMatch(text -> text.startsWith("100 "));
   }
 
   @Test
   void aKeyIsReplicatedOncePerMember() throws Exception {
+    members.start();
     members.run((vertx, client) -> SharedValues.moveIn(vertx, "gossip"));
 
     for (var state : members.run((vertx, client) -> client.state().list())) {

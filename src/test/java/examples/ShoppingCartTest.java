@@ -91,7 +91,7 @@ public class ShoppingCartTest {
   @Test
   public void twelveInstancesFillOneCart() throws Exception {
     try (ThreeMembers members = new ThreeMembers()) {
-      members.start();
+      members.startWithSharedData();
       members.deploy(() -> new ShoppingCart(POSTGRES.database()));
       members.run((member, client) -> addTea(member));
       assertEquals(1, (int) await(sql("SELECT * FROM carts WHERE items = '{\"tea\": 12}'")));
@@ -101,7 +101,7 @@ public class ShoppingCartTest {
   @Test
   public void twelveInstancesSendAReminderOnce() throws Exception {
     try (ThreeMembers members = new ThreeMembers()) {
-      members.start();
+      members.startWithSharedData();
       List<String> received = new CopyOnWriteArrayList<>();
       KeyedInstance order = request -> Future.succeededFuture(received.add(request.key()));
       members.run(

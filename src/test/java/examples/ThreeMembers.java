@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.app.Gossip;
 import io.gossip.client.GossipClient;
+import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.Managers;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.Waiting;
@@ -35,10 +36,19 @@ final class ThreeMembers implements AutoCloseable {
 
   /** Starts members named {@code web-0} to {@code web-2}, with the tag {@code role=web}. */
   void start() throws Exception {
+    start(new GossipClusterOptions());
+  }
+
+  /** Like {@link #start()}, with the shared data that keyed services and singletons need. */
+  void startWithSharedData() throws Exception {
+    start(new GossipClusterOptions().setSharedData("memory").setExpectNodes(3));
+  }
+
+  private void start(GossipClusterOptions all) throws Exception {
     GossipOptions options = options();
     for (int i = 0; i < 3; i++) {
       members.add(Vertx.vertx());
-      Gossip gossip = await(Gossip.start(vertx(i), null, options.setName("web-" + i), null));
+      Gossip gossip = await(Gossip.start(vertx(i), all.setGossip(options.setName("web-" + i))));
       options.setSeeds(List.of(await(gossip.client().self()).address().toString()));
     }
     awaitCluster();

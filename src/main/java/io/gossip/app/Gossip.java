@@ -64,7 +64,7 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>Keyed services:</b> {@link GossipClient#keyed} keeps the state of each key, such as a
  *       user's counter, in one verticle instance of the cluster.
  *   <li><b>Maps, locks and counters:</b> with the option {@code sharedData}, {@link #sharedData}
- *       provides them, and singletons and keyed services can be exclusive.
+ *       provides them. Singletons and keyed services need that option too, unless they opt out.
  *   <li><b>Testing:</b> while a {@code FakeGossip} runs, {@code start} shares it, unless its
  *       arguments specify another event bus address. It then ignores the file, the variables and
  *       all other options, opens no port, and mounts a dashboard with default options. A fake with

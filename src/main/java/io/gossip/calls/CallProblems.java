@@ -64,9 +64,7 @@ public final class CallProblems {
               "keyed-requests",
               "requests sent",
               "Requests to the keyed service %s fail",
-              failing.cause().text().startsWith("no member serves")
-                  ? "Start a member that serves it, or end the maintenance of one with 'gossip away off'."
-                  : "Check that its servers are running, have enough capacity and can be reached from %s. 'gossip services' lists them.");
+              senderAdvice(failing.cause().text()));
       case KEYED_HANDLER ->
           wording(
               "keyed-requests",
@@ -84,7 +82,7 @@ public final class CallProblems {
               "keyed-releases",
               "releases",
               "The keyed service %s cannot release keys",
-              "Check the service's store. The log of %s has the details. A key whose release fails"
+              "Check the service's store. The log of %s has the details. A key whose release keeps failing"
                   + " loses the changes that it has not saved.");
       case KEYED_TIMER ->
           wording(
@@ -100,6 +98,15 @@ public final class CallProblems {
               "The singleton %s runs nowhere",
               "Correct the cause that the log of %s names. The members keep trying to start it.");
     };
+  }
+
+  private static String senderAdvice(String cause) {
+    if (cause.startsWith("no member serves this service yet")) {
+      return "Its servers wait for their seeds or for shared data. Check those findings, and that expectNodes members run.";
+    }
+    return cause.startsWith("no member serves")
+        ? "Start a member that serves it, or end the maintenance of one with 'gossip away off'."
+        : "Check that its servers are running, have enough capacity and can be reached from %s. 'gossip services' lists them.";
   }
 
   private static Optional<Wording> wording(String code, String calls, String title, String advice) {

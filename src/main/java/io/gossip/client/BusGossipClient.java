@@ -105,6 +105,9 @@ final class BusGossipClient implements GossipClient {
   public Future<SingletonDeployment> exclusiveSingleton(
       String name, LongFunction<? extends Deployable> verticle, SingletonOptions options) {
     given("verticle", verticle);
+    if (!given("options", options).isExclusive()) {
+      throw OptionRule.broken("exclusive", "be true for exclusiveSingleton", false);
+    }
     return offer(name, options, mandate -> verticle.apply(SingletonOffer.fence(mandate)));
   }
 

@@ -141,12 +141,14 @@ public interface GossipClient {
 
   /**
    * Keeps a verticle deployed on one of the members that make this call. The verticle stays there
-   * until that member stops or fails, or the calling verticle is undeployed. Without consensus (see
-   * {@link #leader}), each side of a network partition runs an instance.
+   * until that member stops or fails, or the calling verticle is undeployed. By default, it is
+   * {@linkplain SingletonOptions#setExclusive exclusive}: it runs only while shared data confirms
+   * it, and so on at most one side of a network partition.
    *
    * @param name identifies the singleton in the cluster, 1 to 230 bytes
    * @param verticle creates a new verticle for each deployment
-   * @return succeeds once this member is offered, without waiting for an instance
+   * @return succeeds once this member is offered, without waiting for an instance. Fails with
+   *     CONFLICT if the singleton is exclusive and the running member has no shared data
    */
   default Future<SingletonDeployment> singleton(
       String name, Supplier<? extends Deployable> verticle, SingletonOptions options) {
@@ -164,10 +166,9 @@ public interface GossipClient {
   }
 
   /**
-   * Like {@link #singleton(String, Supplier, SingletonOptions)}, but deploys the verticle only by
-   * consensus, which requires shared data. Without it, this member logs an error and deploys
-   * nothing. An instance that is paused or cut off can still overlap with its successor, so the
-   * store must check the fencing token.
+   * Like {@link #singleton(String, Supplier, SingletonOptions)}, but gives each instance a fencing
+   * token. An instance that is paused or cut off can still overlap with its successor, so the store
+   * must check the token. The options must be {@linkplain SingletonOptions#setExclusive exclusive}.
    *
    * @param verticle creates a verticle from its fencing token, which is greater than that of every
    *     earlier instance

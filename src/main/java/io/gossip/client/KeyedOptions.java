@@ -14,7 +14,7 @@ public final class KeyedOptions {
 
   private static final long MAX_MILLIS = 366L * 24 * 60 * 60 * 1_000;
 
-  private boolean exclusive;
+  private boolean exclusive = true;
   private int maxActiveKeys = DEFAULT_MAX_ACTIVE_KEYS;
   private long idleMillis = DEFAULT_IDLE_MILLIS;
   private long timeoutMillis = DEFAULT_TIMEOUT_MILLIS;
@@ -35,7 +35,8 @@ public final class KeyedOptions {
   /**
    * Sets whether a member serves only while shared data confirms it, and gives each instance a
    * {@linkplain ActiveKey#token fencing token}. An instance can still overlap with its successor,
-   * so the store must check the token. The default is false.
+   * so the store must check the token. The default is true, which requires shared data. With false,
+   * each side of a network partition can serve all keys.
    */
   public KeyedOptions setExclusive(boolean value) {
     exclusive = value;

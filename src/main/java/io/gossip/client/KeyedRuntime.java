@@ -87,7 +87,8 @@ final class KeyedRuntime implements Keyed {
     this.prefix = prefix;
     this.service = service;
     this.stateKey = KeyedAnnouncement.key(service);
-    this.member = new KeyedMember(service, new KeyedOptions().toSettings(), new Host());
+    Settings sender = new KeyedOptions().setExclusive(false).toSettings();
+    this.member = new KeyedMember(service, sender, new Host());
     this.stats = KeyedStats.of(service, member);
     this.api = new BusKeyedService(vertx, service, this);
   }

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * request}. Thread-safe.
  *
  * <p>When a server joins or stops in order, requests wait until the old owner has released the key
- * and the new one has loaded it. During a network partition or a long pause, a key can have two
- * instances, even if the service is {@linkplain KeyedOptions#setExclusive exclusive}. Only a
- * version or a {@linkplain ActiveKey#token fencing token} that the store checks protects its data.
+ * and the new one has loaded it. By default, a service is {@linkplain KeyedOptions#setExclusive
+ * exclusive}: its servers need shared data, and only one side of a network partition continues. A
+ * paused instance can still overlap with its successor, so only a version or a {@linkplain
+ * ActiveKey#token fencing token} that the store checks protects its data.
  *
  * @see GossipClient#keyed
  */
@@ -63,9 +64,10 @@ public interface KeyedService {
    *     instance is stale; {@link KeyedInstance#release} can
    * @param <S> the type of an instance
    * @return succeeds once this member serves, which silent seeds {@linkplain
-   *     KeyedOptions#setTakeoverDelayMillis delay}. Fails with NOT_STARTED if no peer is running,
-   *     and with CONFLICT if the service is already served here with other options, or is exclusive
-   *     without shared data
+   *     KeyedOptions#setTakeoverDelayMillis delay}. If shared data is unavailable, it succeeds
+   *     after 10 seconds, and the member serves later. Fails with NOT_STARTED if no peer is
+   *     running, and with CONFLICT if the service is already served here with other options, or is
+   *     exclusive without shared data
    */
   <S> Future<Registration> serve(
       KeyedOptions options,

@@ -30,7 +30,7 @@ public final class Leadership implements Registration {
   Leadership(SingletonHost host, String task) {
     this.context = host.context();
     this.task = task;
-    this.election = new Election(host, task, this::changed);
+    this.election = new Election(host, task, true, this::changed);
   }
 
   Leadership start() {

@@ -57,7 +57,7 @@ final class SingletonHost extends ContextScheduler implements Host {
     return addresses.prefix();
   }
 
-  private LocalMember member() {
+  LocalMember member() {
     return LocalMember.of(context.owner(), prefix());
   }
 

@@ -1,19 +1,23 @@
 package io.gossip.client;
 
+import io.gossip.bus.FailureCode;
 import io.gossip.bus.OptionRule;
+import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.LocalServices;
 import io.gossip.bus.internal.Shutdown;
+import io.gossip.keyed.SharedDataRemedy;
+import io.gossip.member.Printable;
 import io.gossip.singleton.Candidate;
 import io.gossip.singleton.Election;
 import io.gossip.singleton.Marker;
-import io.gossip.bus.internal.Contexts;
 import io.gossip.singleton.Move;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.shareddata.Lock;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -29,6 +33,8 @@ import org.jspecify.annotations.NullMarked;
 final class SingletonOffer implements SingletonDeployment, Deployable, Shutdown.Singleton {
   private static final int MAX_NAME_BYTES = Election.MAX_TASK_BYTES - Marker.PREFIX.length();
 
+  private final SingletonHost host;
+  private final boolean exclusive;
   private final Vertx vertx;
   private final LocalServices services;
   private final String name;
@@ -54,24 +60,47 @@ final class SingletonOffer implements SingletonDeployment, Deployable, Shutdown.
     this.name = name;
     this.lockName = prefix + " " + Marker.PREFIX + name;
     SingletonOptions copy = new SingletonOptions(options);
+    this.host = host;
+    this.exclusive = copy.isExclusive();
     this.instances =
-        new SingletonVerticle(host.context(), services.requests(), name, copy, verticle);
+        new SingletonVerticle(
+            host.context(),
+            services.requests(),
+            name,
+            copy,
+            mandate -> verticle.apply(checked(mandate)));
     this.candidate =
-        new Candidate(host, name, copy.getRetryMillis(), copy.getTakeoverDelayMillis(), instances);
+        new Candidate(
+            host, name, exclusive, copy.getRetryMillis(), copy.getTakeoverDelayMillis(), instances);
   }
 
-  /** Returns a mandate's fencing token, or throws if it was not granted by consensus. */
+  /** Only a fake grants an exclusive singleton a mandate without a token. */
   static long fence(Mandate mandate) {
     if (mandate instanceof Mandate.Agreed agreed) {
       return agreed.fence();
     }
     throw new IllegalStateException(
-        "an exclusive singleton requires shared data. Set the option sharedData, or use"
-            + " GossipClusterManager with MicroRaft or another Agreement");
+        "exclusiveSingleton needs a fencing token; call FakeGossip.enableConsensus() first");
+  }
+
+  /** An offer can precede the start of its member, so {@link #open} cannot always check this. */
+  private Mandate checked(Mandate mandate) {
+    if (exclusive && mandate instanceof Mandate.Likely && !host.member().fake()) {
+      throw noSharedData();
+    }
+    return mandate;
+  }
+
+  private ReplyException noSharedData() {
+    return FailureCode.CONFLICT.failure(
+        "cannot run %s: an exclusive singleton requires shared data with fenced locks, and this member has none. %s"
+            .formatted(Printable.of(name), SharedDataRemedy.of("SingletonOptions")));
   }
 
   Future<SingletonDeployment> open() {
-    return vertx.deployVerticle(this).map(this);
+    return exclusive && host.member().lacksSharedData()
+        ? Future.failedFuture(noSharedData())
+        : vertx.deployVerticle(this).map(this);
   }
 
   @Override
@@ -107,7 +136,8 @@ final class SingletonOffer implements SingletonDeployment, Deployable, Shutdown.
   @Override
   public Future<Void> end() {
     if (closing.compareAndSet(false, true)) {
-      candidate.close(Contexts.closing(vertx) ? Move.Reason.LEFT : Move.Reason.WITHDRAWN, closed::complete);
+      candidate.close(
+          Contexts.closing(vertx) ? Move.Reason.LEFT : Move.Reason.WITHDRAWN, closed::complete);
     }
     return closed.future();
   }

@@ -20,6 +20,7 @@ public final class SingletonOptions {
 
   private static final long MAX_MILLIS = 86_400_000;
 
+  private boolean exclusive = true;
   private DeploymentOptions deploymentOptions = new DeploymentOptions();
   private long startTimeoutMillis = DEFAULT_START_TIMEOUT_MILLIS;
   private long stopTimeoutMillis = DEFAULT_STOP_TIMEOUT_MILLIS;
@@ -31,11 +32,33 @@ public final class SingletonOptions {
 
   /** Copies the given options. */
   public SingletonOptions(SingletonOptions other) {
+    exclusive = other.exclusive;
     deploymentOptions = new DeploymentOptions(other.deploymentOptions);
     startTimeoutMillis = other.startTimeoutMillis;
     stopTimeoutMillis = other.stopTimeoutMillis;
     retryMillis = other.retryMillis;
     takeoverDelayMillis = other.takeoverDelayMillis;
+  }
+
+  /**
+   * Sets whether an instance runs only while shared data confirms it. The default is true, which
+   * requires shared data. With false, the singleton does not use shared data, and each side of a
+   * network partition can run an instance. Use the same value on all members.
+   *
+   * @since 0.9.0
+   */
+  public SingletonOptions setExclusive(boolean value) {
+    exclusive = value;
+    return this;
+  }
+
+  /**
+   * Returns whether an instance runs only while shared data confirms it.
+   *
+   * @since 0.9.0
+   */
+  public boolean isExclusive() {
+    return exclusive;
   }
 
   /** Sets the verticle's configuration, threading model and number of instances on its member. */
@@ -96,8 +119,8 @@ public final class SingletonOptions {
   /**
    * Sets how long a member that has lost most of the cluster to silence waits before it starts the
    * verticle, from 0 (not at all) to one day, counted from the start of the silence. A member whose
-   * seeds are silent or unresolved waits this long after the start of its peer. It has no effect
-   * with consensus.
+   * seeds are silent or unresolved waits this long after the start of its peer. It has no effect on
+   * an {@linkplain #setExclusive exclusive} singleton.
    */
   public SingletonOptions setTakeoverDelayMillis(long value) {
     if (value < 0 || value > MAX_MILLIS) {

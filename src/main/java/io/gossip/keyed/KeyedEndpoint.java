@@ -469,7 +469,7 @@ public final class KeyedEndpoint {
     Phase next =
         switch (peers.phase()) {
           case IDLE -> wanted ? Phase.JOINING : Phase.IDLE;
-          case JOINING -> !wanted ? Phase.IDLE : knownToAll(now) ? Phase.SERVING : Phase.JOINING;
+          case JOINING -> !wanted ? Phase.IDLE : mayServe(now) ? Phase.SERVING : Phase.JOINING;
           case SERVING -> wanted ? Phase.SERVING : Phase.DRAINING;
           case DRAINING -> activeKeys() == 0 ? Phase.IDLE : Phase.DRAINING;
         };
@@ -485,10 +485,18 @@ public final class KeyedEndpoint {
     return instances.workers.any() && !suspended;
   }
 
-  private boolean knownToAll(long now) {
+  private boolean mayServe(long now) {
+    return knownToAll() && (!instances.exclusive() || fencing.leased(now));
+  }
+
+  /** Whether this endpoint would serve if shared data were available. */
+  boolean awaitsSharedData(long now) {
+    return peers.phase() == Phase.JOINING && knownToAll() && !mayServe(now);
+  }
+
+  private boolean knownToAll() {
     return announcedVersion == status().version()
-        && peers.others().stream().allMatch(peer -> peer.connected || !peer.participates())
-        && (!instances.exclusive() || fencing.leased(now));
+        && peers.others().stream().allMatch(peer -> peer.connected || !peer.participates());
   }
 
   /** Applies a change of the servers. No message is processed between the change and this. */

@@ -33,6 +33,13 @@ public final class KeyedMember implements Departure.Service {
       new Failure(Failure.UNAVAILABLE, "this peer has stopped or left the cluster");
 
   private static final long ROSTER_MILLIS = 3_000;
+
+  /**
+   * How long the start of a worker waits for shared data. Its quorum may need members that are
+   * started only when this one is ready.
+   */
+  private static final long SHARED_DATA_MILLIS = 10_000;
+
   private static final long RETRY_MILLIS = 1_000;
   private static final long REFRESH_MILLIS = 5_000;
 
@@ -268,11 +275,13 @@ public final class KeyedMember implements Departure.Service {
       workers.add(id);
       activeWorkers.add(id);
       session.endpoint.addWorker(id, given);
+      long limit = host.now() + SHARED_DATA_MILLIS;
       when(
           () ->
               !starting.containsKey(id)
                   || session.endpoint.status().phase() == Phase.SERVING
-                  || suspended(),
+                  || suspended()
+                  || (host.now() >= limit && session.endpoint.awaitsSharedData(host.now())),
           () -> endStart(id, null));
     }
   }
@@ -454,7 +463,9 @@ public final class KeyedMember implements Departure.Service {
             session.endpoint.cutOff(host.now()),
             session.endpoint.savesHeld(host.now()),
             session.endpoint.timerDelayMillis(host.now()),
-            activeWorkers.isEmpty() ? List.of() : membership.disagreeing(settings.exclusive()));
+            session.endpoint.status().phase() == Phase.SERVING
+                ? membership.disagreeing(settings.exclusive())
+                : List.of());
     warnings.timerDelay(conditions.timerDelayMillis());
     conditions.report(before, settings, wait, text -> host.warn(text, null));
   }
@@ -674,16 +685,16 @@ public final class KeyedMember implements Departure.Service {
       if (suspended() || activeWorkers.isEmpty()) {
         return;
       }
-      String rule = "exclusive requires shared data";
-      if (failure.code() == Failure.UNAVAILABLE) {
+      if (failure.code() == Failure.UNAVAILABLE || failure.code() == Failure.CONFLICT) {
+        String cause =
+            failure.code() == Failure.CONFLICT ? failure.message() : "this member has none";
         failStart(
-            rule,
-            new Failure(
-                Failure.CONFLICT, "set the option sharedData, or use GossipClusterManager"));
-      } else if (failure.code() == Failure.CONFLICT) {
-        failStart(rule, failure);
+            "an exclusive service requires shared data",
+            new Failure(Failure.CONFLICT, cause + ". " + SharedDataRemedy.of("KeyedOptions")));
       } else {
-        warn("cannot confirm ownership in shared data: " + failure.message());
+        warn(
+            "cannot confirm ownership in shared data, whose state /api/v1/health explains: "
+                + failure.message());
       }
     }
 

@@ -311,7 +311,15 @@ final class Router {
       boolean seedsMissing =
           standing == Standing.SEEKING
               || (standing == Standing.ALONE && call.started <= lastSeeking);
-      return "no member serves this service" + (seedsMissing ? " yet: " + wait.describe() : "");
+      if (seedsMissing) {
+        return "no member serves this service yet: " + wait.describe();
+      }
+      boolean joining =
+          peers.phase() == Phase.JOINING
+              || peers.others().stream()
+                  .anyMatch(peer -> peer.participates() && peer.status.phase() == Phase.JOINING);
+      return "no member serves this service"
+          + (joining ? " yet: its servers wait for shared data or for each other" : "");
     }
     return "member %s did not %s within %d ms"
         .formatted(server.status.member(), exposed ? "respond" : "accept it", call.timeoutMillis);

@@ -53,6 +53,7 @@ public final class Candidate {
 
   private final Host host;
   private final String name;
+  private final boolean consensus;
   private final long retryMillis;
   private final Service service;
   private final MinorityWait minorityWait;
@@ -101,13 +102,20 @@ public final class Candidate {
   /**
    * Creates a candidate, which does nothing before {@link #start}.
    *
+   * @param consensus whether it uses shared data if the member has any
    * @param retryMillis the pause after a first failure
    * @param takeoverDelayMillis how long a minority waits without consensus
    */
   public Candidate(
-      Host host, String name, long retryMillis, long takeoverDelayMillis, Service service) {
+      Host host,
+      String name,
+      boolean consensus,
+      long retryMillis,
+      long takeoverDelayMillis,
+      Service service) {
     this.host = host;
     this.name = name;
+    this.consensus = consensus;
     this.retryMillis = retryMillis;
     this.service = service;
     this.minorityWait = new MinorityWait(takeoverDelayMillis, host::seedSearch);
@@ -249,7 +257,7 @@ public final class Candidate {
 
   private void compete() {
     if (election == null && !withdrawing) {
-      election = new Election(host, Marker.PREFIX + name, this::elected);
+      election = new Election(host, Marker.PREFIX + name, consensus, this::elected);
       election.start();
     }
     Grant current = mandate;

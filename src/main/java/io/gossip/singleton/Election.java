@@ -28,6 +28,7 @@ public final class Election {
   private final Host host;
   private final String task;
   private final String id;
+  private final boolean consensus;
   private final Consumer<Optional<Grant>> changed;
 
   /** Run once every fallback has deleted its state key. */
@@ -43,9 +44,11 @@ public final class Election {
   /**
    * Creates a candidacy, which enters the election with {@link #start}.
    *
+   * @param consensus false to follow {@link LowestName} even if the member has shared data
    * @param changed receives each new mandate, and an empty value when a mandate ends
    */
-  public Election(Host host, String task, Consumer<Optional<Grant>> changed) {
+  public Election(Host host, String task, boolean consensus, Consumer<Optional<Grant>> changed) {
+    this.consensus = consensus;
     this.host = host;
     this.task = task;
     this.id = host.newId();
@@ -112,6 +115,10 @@ public final class Election {
    */
   private void ask(boolean peerResponds) {
     if (closed) {
+      return;
+    }
+    if (!consensus) {
+      fallBack(true);
       return;
     }
     long asked = host.now();

@@ -12,7 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param evidence affects no decision
  * @param stopped why the member has stopped its last instance; null if it has not
  */
-public record Marker(Phase phase, long term, boolean exclusive, OverlapEvidence evidence, Move.@Nullable Reason stopped) {
+public record Marker(
+    Phase phase,
+    long term,
+    boolean exclusive,
+    OverlapEvidence evidence,
+    Move.@Nullable Reason stopped) {
   /** The prefix of the state key and of the leader election's task. The name follows. */
   public static final String PREFIX = "singleton.";
 

@@ -170,9 +170,9 @@ public final class FakeGossip {
   }
 
   /**
-   * Simulates elections by consensus, as on a member with shared data, so that exclusive singletons
-   * and keyed services run and leaders get fencing tokens. Call it before deploying the
-   * application.
+   * Simulates elections by consensus, as on a member with shared data. Leaders and {@code
+   * exclusiveSingleton} then get fencing tokens, and exclusive singletons and keyed services stop
+   * during {@link #loseQuorum}. Call it before deploying the application.
    */
   public FakeGossip enableConsensus() {
     peer.enableConsensus();

@@ -58,25 +58,20 @@ final class FakeKeyed implements MemberCalls {
   private final Context context;
   private final FakeMembers members;
   private final FakeState state;
-  private final FakeRaft raft;
   private final KeyedBodies bodies;
   private final Map<Address, Endpoint> endpoints = new HashMap<>();
   private final Map<String, JsonObject> rosters = new HashMap<>();
   private long lastSession;
 
-  FakeKeyed(Object lock, Vertx vertx, FakeMembers members, FakeState state, FakeRaft raft) {
+  FakeKeyed(Object lock, Vertx vertx, FakeMembers members, FakeState state) {
     this.lock = lock;
     this.context = Contexts.detached(vertx);
     this.members = members;
     this.state = state;
-    this.raft = raft;
     this.bodies = new KeyedBodies(vertx.eventBus());
   }
 
   JsonObject roster(JsonObject request) {
-    if (!raft.hasQuorum()) {
-      throw FailureCode.NO_ANSWER.failure(FakeRaft.NO_MAJORITY);
-    }
     String service = KeyedRosters.service(request);
     JsonObject roster = rosters.getOrDefault(service, KeyedRosters.empty());
     if (KeyedRosters.replaces(request, roster)) {
@@ -153,6 +148,7 @@ final class FakeKeyed implements MemberCalls {
     final KeyedEndpoint endpoint;
     private final String service;
     private final Function<KeyedRequest, @Nullable Object> handler;
+    private boolean announcedExclusive;
 
     Server(String member, String service, Function<KeyedRequest, @Nullable Object> handler) {
       this.address = new Address(member, KeyedAnnouncement.key(service));
@@ -183,6 +179,9 @@ final class FakeKeyed implements MemberCalls {
     @Override
     public Future<Bytes> handle(String from, Bytes batch, long timeoutMillis) {
       endpoint.members(now(), present());
+      if (announcedExclusive != applicationIsExclusive()) {
+        announce(endpoint.status());
+      }
       Bytes ack = BatchCodec.encode(endpoint.received(now(), from, BatchCodec.decodeBatch(batch)));
       later(() -> {});
       return Future.succeededFuture(ack);
@@ -209,8 +208,18 @@ final class FakeKeyed implements MemberCalls {
 
     @Override
     public void announce(Status status) {
-      JsonObject value = new KeyedAnnouncement(service, status, false, 0).toJson();
+      announcedExclusive = applicationIsExclusive();
+      JsonObject value = new KeyedAnnouncement(service, status, announcedExclusive, 0).toJson();
       state.set(address.member, address.endpoint, StateJson.bytes(value), 0, "");
+    }
+
+    /** A fake server announces the application's option, so that health sees no disagreement. */
+    private boolean applicationIsExclusive() {
+      return state.list().entries().stream()
+          .filter(
+              entry -> entry.peer().equals(FakeGossip.SELF) && entry.key().equals(address.endpoint))
+          .flatMap(entry -> KeyedAnnouncement.of(entry).stream())
+          .anyMatch(KeyedAnnouncement::exclusive);
     }
 
     @Override

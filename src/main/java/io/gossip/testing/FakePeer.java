@@ -125,7 +125,7 @@ final class FakePeer {
     this.members = new FakeMembers(self, event -> bus.publish(addresses.members(), event));
     this.state = new FakeState(entry -> bus.publish(addresses.state(), entry));
     this.raft = new FakeRaft(self, bus, addresses);
-    this.keyed = new FakeKeyed(this, vertx, members, state, raft);
+    this.keyed = new FakeKeyed(this, vertx, members, state);
     this.withdrawCalls = member().useFake(keyed);
     this.data = new FakeData(this, vertx, members, raft);
     this.withdrawData = member().useData(data);
@@ -135,6 +135,7 @@ final class FakePeer {
         served.add(bus.serve(operation.address(addresses.prefix()), handler));
       }
     }
+    served.add(bus.serve(KeyedRosters.address(addresses.prefix()), atomic(this::roster)));
   }
 
   private LocalMember member() {
@@ -231,11 +232,14 @@ final class FakePeer {
       FakeMandates created = new FakeMandates(members, state, raft);
       mandates = created;
       served.add(bus.serve(addresses.lead(), atomic(body -> created.serve(LeadRequest.of(body)))));
-      served.add(
-          bus.serve(
-              KeyedRosters.address(addresses.prefix()),
-              atomic(body -> keyed.roster((JsonObject) body))));
     }
+  }
+
+  private JsonObject roster(Object request) {
+    if (mandates != null && !raft.hasQuorum()) {
+      throw FailureCode.NO_ANSWER.failure(FakeRaft.NO_MAJORITY);
+    }
+    return keyed.roster((JsonObject) request);
   }
 
   synchronized void runSingleton(String member, String name) {

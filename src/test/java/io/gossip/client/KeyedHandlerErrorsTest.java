@@ -29,7 +29,10 @@ class KeyedHandlerErrorsTest {
       boolean discards, boolean coded, long failures) throws Exception {
     peers.group("a");
     KeyedService carts = peers.client("a").keyed("carts");
-    await(carts.serve(key -> Future.succeededFuture(request -> refuse(key, discards, coded))));
+    await(
+        carts.serve(
+            NotExclusive.keyed(),
+            key -> Future.succeededFuture(request -> refuse(key, discards, coded))));
 
     assertThrows(KeyedException.class, () -> await(carts.request("cart", "item")));
 

@@ -7,13 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.ChildJvm;
 import io.gossip.Seeds;
 import io.gossip.SpeedLimits;
+import io.gossip.app.Gossip;
 import io.gossip.harness.Processes;
-import io.gossip.node.GossipOptions;
-import io.gossip.node.GossipVerticle;
+import io.gossip.member.Member;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,9 +29,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Replaces every process of a keyed service under load, with default options and a slow store. Two
- * servers also send, and a front end only sends. The counters are stored only when they are
- * released, so a request that never ran, a lost save or two overlapping instances leave a wrong
- * count.
+ * servers also send, and a front end without shared data only sends. The counters are stored only
+ * when they are released, so a request that never ran, a lost save or two overlapping instances
+ * leave a wrong count.
  */
 final class KeyedRollingUpdate implements AutoCloseable {
   private static final int KEYS = System.getProperty("long") == null ? 1_000 : 3_000;
@@ -185,11 +186,13 @@ final class KeyedRollingUpdate implements AutoCloseable {
     }
 
     public static void main(String[] args) throws IOException {
-      GossipOptions options =
-          new GossipOptions().setName(args[0]).setHost("127.0.0.1").setPort(0).setStorage(false);
-      GossipVerticle peer =
-          new GossipVerticle(
-              args[1].isEmpty() ? options : options.setSeeds(List.of(args[1].split(","))));
+      JsonObject peer =
+          JsonObject.of("name", args[0], "host", "127.0.0.1", "port", 0, "storage", false)
+              .put("seeds", args[1].isEmpty() ? List.of() : List.of(args[1].split(",")));
+      JsonObject config = JsonObject.of("gossip", peer);
+      if (!args[0].endsWith(FRONT_END)) {
+        config.put("sharedData", "memory").put("expectNodes", 1);
+      }
       Vertx vertx = Vertx.vertx();
       Runtime.getRuntime()
           .addShutdownHook(
@@ -198,11 +201,11 @@ final class KeyedRollingUpdate implements AutoCloseable {
                     sending = false;
                     vertx.close().await();
                   }));
-      vertx.deployVerticle(peer).await();
+      Member self = Gossip.start(vertx, config).compose(gossip -> gossip.client().self()).await();
       vertx
           .deployVerticle(new Counters(args[0], Path.of(args[2]), Integer.parseInt(args[3])))
           .await();
-      System.out.println(args[0] + " listens on 127.0.0.1:" + peer.actualPort());
+      System.out.println(args[0] + " listens on " + self.address());
       while (System.in.read() >= 0) {
         synchronized (Counters.class) {
           idle = true;

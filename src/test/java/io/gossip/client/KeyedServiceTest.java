@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.FailureCode;
+import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.KeyedStats;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.client.KeyedException.Outcome;
@@ -533,6 +534,23 @@ class KeyedServiceTest {
   }
 
   @Test
+  void aFakeServerAgreesWithTheApplicationAboutExclusive() throws Exception {
+    gossip.join("b");
+    gossip.serveKeyed("b", "s", request -> "b");
+    for (boolean exclusive : List.of(true, false)) {
+      KeyedOptions options = new KeyedOptions().setExclusive(exclusive);
+      Registration serving = await(serve(options, (state, request) -> succeededFuture()));
+      assertEquals(
+          List.of(exclusive, exclusive),
+          await(client.state().list()).entries().stream()
+              .flatMap(entry -> KeyedAnnouncement.of(entry).stream())
+              .map(KeyedAnnouncement::exclusive)
+              .toList());
+      await(serving.close());
+    }
+  }
+
+  @Test
   void aMemberServesNoKeysDuringMaintenanceOrAfterLeaving() throws Exception {
     echo();
     call("k", 1);
@@ -564,16 +582,10 @@ class KeyedServiceTest {
   }
 
   @Test
-  void exclusiveNeedsTheClusterManagerAndGivesRisingTokens() throws Exception {
-    KeyedOptions exclusive = new KeyedOptions().setExclusive(true);
+  void theDefaultOptionsGiveRisingTokens() throws Exception {
+    KeyedOptions exclusive = new KeyedOptions();
     BiFunction<String, KeyedRequest, Future<?>> token =
         (state, request) -> succeededFuture(request.token());
-    ReplyException failure =
-        assertThrows(ReplyException.class, () -> await(serve(exclusive, token)));
-    assertEquals(409, failure.failureCode());
-    assertTrue(failure.getMessage().contains("GossipClusterManager"), failure.getMessage());
-
-    gossip.enableConsensus();
     Registration first = await(serve(exclusive, token));
     long before = call("k", 0L);
     assertTrue(before > 0);

@@ -11,6 +11,7 @@ import io.gossip.Slow;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.node.Waiting;
 import io.gossip.singleton.Marker;
+import io.gossip.singleton.Move;
 import io.gossip.testing.FakeGossip;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
@@ -126,6 +127,8 @@ class SingletonTest {
     gossip.join("z");
     gossip.singleton("z", "job");
     assertEquals(List.of("start job", "stopped job"), events.next(2));
+    Marker own = SingletonMarker.of(await(client.state().get("singleton.job"))).orElseThrow();
+    assertEquals(Move.Reason.SUPERSEDED, own.stopped());
     gossip.leave("z");
     assertEquals("start job", events.next());
   }
@@ -331,6 +334,12 @@ class SingletonTest {
     assertEquals(
         "takeoverDelayMillis must be between 0 and 86400000, was -1",
         assertThrows(IllegalArgumentException.class, () -> quick.setTakeoverDelayMillis(-1))
+            .getMessage());
+    assertEquals(
+        "exclusive must be true for exclusiveSingleton, was false",
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> client.exclusiveSingleton("job", token -> job(), NotExclusive.singleton()))
             .getMessage());
     await(client.singleton("ü".repeat(115), this::job));
     assertEquals("start job", events.next());

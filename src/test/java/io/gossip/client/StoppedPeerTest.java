@@ -39,6 +39,7 @@ class StoppedPeerTest {
     KeyedService service = peers.client(member).keyed("s");
     await(
         service.serve(
+            NotExclusive.keyed(),
             key -> Future.succeededFuture(""),
             (state, request) -> Future.succeededFuture(state),
             (key, state) -> Future.succeededFuture(releases.incrementAndGet())));

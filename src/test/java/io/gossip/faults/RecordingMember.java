@@ -6,6 +6,7 @@ import io.gossip.client.KeyedInstance;
 import io.gossip.client.KeyedOptions;
 import io.gossip.client.KeyedRequest;
 import io.gossip.client.ReleaseReason;
+import io.gossip.client.SingletonOptions;
 import io.gossip.harness.Application;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
@@ -119,8 +120,9 @@ public final class RecordingMember {
   private void run() {
     print("started", "");
     client.onMembers(event -> print(event.member().state().name(), event.member().name()));
+    SingletonOptions singleton = new SingletonOptions().setExclusive(vertx.isClustered());
     KeyedOptions options = new KeyedOptions().setExclusive(features.contains(Feature.EXCLUSIVE));
-    vertx.deployVerticle(context -> client.singleton("job", Job::new));
+    vertx.deployVerticle(context -> client.singleton("job", Job::new, singleton));
     vertx
         .deployVerticle(context -> client.keyed("lists").serve(options, this::load))
         .onSuccess(id -> print("serving", ""));

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.Slow;
 import io.gossip.bus.VertxNode;
 import io.gossip.client.GossipClient;
+import io.gossip.client.NotExclusive;
 import io.gossip.client.SingletonDeployment;
 import io.gossip.client.StateClient;
 import io.gossip.integration.cluster.GossipClusterManager;
@@ -153,7 +154,8 @@ class CopiedStoreTest {
     GossipClient client = rig.peers.client("copy");
     within(30, client.setTag("role", "web"));
     serveEcho(client);
-    SingletonDeployment job = within(30, client.singleton("job", () -> new VerticleBase() {}));
+    SingletonDeployment job =
+        within(30, client.singleton("job", () -> new VerticleBase() {}, NotExclusive.singleton()));
     rig.until(() -> Future.succeededFuture(job.member()), Optional.of(name)::equals);
 
     assertEquals("", within(30, copy.node().join(new HostAndPort("127.0.0.1", seed.actualPort()))));
@@ -205,7 +207,9 @@ class CopiedStoreTest {
         context ->
             client
                 .keyed("echo")
-                .serve(key -> Future.succeededFuture(request -> Future.succeededFuture("ok")));
+                .serve(
+                    NotExclusive.keyed(),
+                    key -> Future.succeededFuture(request -> Future.succeededFuture("ok")));
     within(30, rig.peers.vertx().deployVerticle(server));
   }
 

@@ -2,6 +2,7 @@ package io.gossip.routine;
 
 import examples.Storefront;
 import io.gossip.app.Gossip;
+import io.gossip.client.NotExclusive;
 import io.gossip.integration.cluster.FencedLock;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServer;
@@ -38,7 +39,17 @@ public final class OrderingStorefront extends Storefront {
     return server
         .listen(PORT, System.getenv("NODE_ADDRESS"))
         .compose(listening -> member)
-        .compose(gossip -> gossip.client().singleton("job", ExclusiveJob::new));
+        .compose(OrderingStorefront::offerJob);
+  }
+
+  /** The job opts out only until the rollout that enables shared data. */
+  private static Future<?> offerJob(Gossip gossip) {
+    try {
+      gossip.sharedData();
+    } catch (IllegalStateException noSharedData) {
+      return gossip.client().singleton("job", ExclusiveJob::new, NotExclusive.singleton());
+    }
+    return gossip.client().singleton("job", ExclusiveJob::new);
   }
 
   /** Serves requests for as long as the example does. */

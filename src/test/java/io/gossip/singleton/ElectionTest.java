@@ -20,7 +20,7 @@ class ElectionTest {
   private final List<Timer> timers = new ArrayList<>();
   private final List<Consumer<Answer>> requests = new ArrayList<>();
   private final List<Optional<Grant>> changes = new ArrayList<>();
-  private final Election election = new Election(host(), "cron", changes::add);
+  private final Election election = new Election(host(), "cron", true, changes::add);
   private long now;
 
   /** An election with consensus needs only the clock and the mandate service of its host. */

@@ -63,7 +63,9 @@ final class KeyedLayer implements KeyedHost, NodeListener {
     this.process = process;
     this.cluster = process.cluster;
     this.gossip = process.gossip;
-    member = new KeyedMember(SERVICE, SimulatedOptions.settings(new KeyedOptions()), this);
+    member =
+        new KeyedMember(
+            SERVICE, SimulatedOptions.settings(new KeyedOptions().setExclusive(false)), this);
     member.start();
     gossip.afterEvents(
         () -> {

@@ -41,6 +41,7 @@ final class SingletonLayer implements Host, Shutdown.Singleton {
         new Candidate(
             this,
             "job",
+            process.node != null,
             SingletonOptions.DEFAULT_RETRY_MILLIS,
             SingletonOptions.DEFAULT_TAKEOVER_DELAY_MILLIS,
             job);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.cli.Console;
+import io.gossip.client.NotExclusive;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
@@ -32,6 +33,7 @@ class MaintenanceTest {
             .client(member)
             .keyed(service)
             .serve(
+                NotExclusive.keyed(),
                 key -> Future.succeededFuture(member),
                 (server, request) -> Future.succeededFuture(server),
                 (key, server) -> Future.succeededFuture()));

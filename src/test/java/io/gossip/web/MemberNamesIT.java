@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.cli.Console;
+import io.gossip.client.NotExclusive;
 import io.gossip.node.LoopbackPeers;
 import io.vertx.core.Future;
 import java.net.URLEncoder;
@@ -34,7 +35,11 @@ class MemberNamesIT extends InTheBrowser {
     peers.start(LoopbackPeers.options("witness").setAddress("witness").setSeeds(seeds));
     Site site = Site.on(peers.vertx(), "agent").following();
     peers.start(LoopbackPeers.options(name).setAddress("odd").setSeeds(seeds));
-    await(peers.client("odd").singleton("billing", () -> context -> Future.succeededFuture()));
+    await(
+        peers
+            .client("odd")
+            .singleton(
+                "billing", () -> context -> Future.succeededFuture(), NotExclusive.singleton()));
     String encoded = URLEncoder.encode(name, StandardCharsets.UTF_8);
 
     try (Dashboard page = new Dashboard(chromium, site).at("?page=map")) {

@@ -12,6 +12,7 @@ import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.MemberCalls;
 import io.gossip.cli.Console;
+import io.gossip.client.NotExclusive;
 import io.gossip.client.Registration;
 import io.gossip.keyed.Status;
 import io.gossip.member.Bytes;
@@ -63,6 +64,7 @@ class ServiceActivityTest {
             .client(member)
             .keyed("carts")
             .serve(
+                NotExclusive.keyed(),
                 key -> {
                   loadedOn.put(key.key(), member);
                   return Future.succeededFuture("");
@@ -260,13 +262,25 @@ class ServiceActivityTest {
   void aSingletonShowsWhereItRunsAndWhyItMovedOrFailed() throws Exception {
     List<GossipVerticle> group = peers.group("a", "b", "c");
     Site site = Site.on(peers.vertx(), "c");
-    await(peers.client("a").singleton("job", () -> context -> Future.succeededFuture()));
+    await(
+        peers
+            .client("a")
+            .singleton("job", () -> context -> Future.succeededFuture(), NotExclusive.singleton()));
     JsonObject first =
         awaitActivity(
             site, json -> at(json, "/singletons/items/0/instances/items/0/since") != null);
     assertEquals(null, at(first, "/singletons/items/0/lastMove"));
-    await(peers.client("b").singleton("job", () -> context -> Future.failedFuture("no database")));
-    await(peers.client("c").singleton("job", () -> context -> Future.succeededFuture()));
+    await(
+        peers
+            .client("b")
+            .singleton(
+                "job",
+                () -> context -> Future.failedFuture("no database"),
+                NotExclusive.singleton()));
+    await(
+        peers
+            .client("c")
+            .singleton("job", () -> context -> Future.succeededFuture(), NotExclusive.singleton()));
     awaitActivity(site, has("/singletons/items/0/candidates", 3));
     JsonObject member = site.get("/api/v1/members/a/services").json();
     Schemas.assertValid("member-services", member);

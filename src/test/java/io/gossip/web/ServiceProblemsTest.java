@@ -8,6 +8,7 @@ import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.cli.Console;
+import io.gossip.client.NotExclusive;
 import io.gossip.member.Problem;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
@@ -72,6 +73,7 @@ class ServiceProblemsTest {
               .client("a")
               .keyed(service)
               .serve(
+                  NotExclusive.keyed(),
                   key -> Future.succeededFuture(""),
                   (state, request) -> Future.succeededFuture(state),
                   (key, state) -> Future.succeededFuture()));

@@ -18,8 +18,8 @@ import io.gossip.client.GossipClient;
 import io.gossip.client.KeyedException;
 import io.gossip.client.KeyedInstance;
 import io.gossip.client.KeyedService;
+import io.gossip.client.NotExclusive;
 import io.gossip.client.SingletonDeployment;
-import io.gossip.client.SingletonOptions;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.vertx.core.Deployable;
@@ -54,6 +54,7 @@ class ServicesPageIT extends InTheBrowser {
     KeyedService carts = client.keyed(service);
     await(
         carts.serve(
+            NotExclusive.keyed(),
             key -> Future.succeededFuture(""),
             (cart, request) -> Future.succeededFuture(cart),
             (key, cart) -> Future.succeededFuture()));
@@ -75,14 +76,15 @@ class ServicesPageIT extends InTheBrowser {
 
       serve(peers.client("shop-1"), "carts");
       KeyedService carts = serve(peers.client("shop-2"), "carts");
-      SingletonDeployment first = await(peers.client("shop-1").singleton("billing", () -> job()));
+      SingletonDeployment first =
+          await(peers.client("shop-1").singleton("billing", () -> job(), NotExclusive.singleton()));
       await(
           peers
               .client("shop-2")
               .singleton(
                   MARKUP,
                   () -> context -> Future.failedFuture("expected by the test"),
-                  new SingletonOptions().setRetryMillis(600_000)));
+                  NotExclusive.singleton().setRetryMillis(600_000)));
       assertThat(dashboard.find(".is-singletons tbody tr", "billing"))
           .hasText(Pattern.compile("^billingRunningshop-1[\\d:]+–No1$"));
       assertThat(dashboard.find(".is-singletons tbody tr", "Not running"))
@@ -95,7 +97,8 @@ class ServicesPageIT extends InTheBrowser {
       for (int key = 0; key < 40; key++) {
         await(carts.request("cart-" + key, ""));
       }
-      SingletonDeployment second = await(peers.client("shop-2").singleton("billing", () -> job()));
+      SingletonDeployment second =
+          await(peers.client("shop-2").singleton("billing", () -> job(), NotExclusive.singleton()));
       // A candidate reports a move only if it has seen the earlier instance.
       Waiting.until(
           peers.vertx(), 20, () -> Future.succeededFuture(second.member()), Optional::isPresent);
@@ -124,7 +127,11 @@ class ServicesPageIT extends InTheBrowser {
             "save".equals(request.body())
                 ? Future.failedFuture(new IOException("disk full"))
                 : Future.failedFuture("alice has no credit");
-    await(peers.client("shop-2").keyed("carts").serve(key -> Future.succeededFuture(cart)));
+    await(
+        peers
+            .client("shop-2")
+            .keyed("carts")
+            .serve(NotExclusive.keyed(), key -> Future.succeededFuture(cart)));
     for (String body : List.of("save", "pay", "pay")) {
       assertThrows(
           KeyedException.class,
@@ -153,7 +160,7 @@ class ServicesPageIT extends InTheBrowser {
   void leadsFromTheOverviewToAKeyAndToItsServer() throws Exception {
     peers.group("shop-1", "shop-2");
     KeyedService carts = serve(peers.client("shop-2"), "carts");
-    await(peers.client("shop-1").singleton("billing", () -> job()));
+    await(peers.client("shop-1").singleton("billing", () -> job(), NotExclusive.singleton()));
     peers.vertx().setPeriodic(50, due -> carts.request(MARKUP, ""));
     try (Dashboard dashboard = new Dashboard(chromium, Site.on(peers.vertx(), "shop-2"))) {
       List<String> urls = new ArrayList<>();

@@ -9,6 +9,7 @@ import io.gossip.bus.MetricValue;
 import io.gossip.bus.Schemas;
 import io.gossip.client.GossipClient;
 import io.gossip.client.KeyedService;
+import io.gossip.client.NotExclusive;
 import io.gossip.client.SingletonDeployment;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.Managers;
@@ -63,6 +64,7 @@ class ServicesTest {
     KeyedService carts = client.keyed("carts");
     await(
         carts.serve(
+            NotExclusive.keyed(),
             key -> Future.succeededFuture(""),
             (cart, request) -> Future.succeededFuture(cart),
             (key, cart) -> Future.succeededFuture()));
@@ -70,7 +72,9 @@ class ServicesTest {
       await(carts.request(key, ""));
     }
     SingletonDeployment job =
-        await(client.singleton("a \"job\"", () -> context -> Future.succeededFuture()));
+        await(
+            client.singleton(
+                "a \"job\"", () -> context -> Future.succeededFuture(), NotExclusive.singleton()));
     JsonObject stats =
         Waiting.until(
             vertx,

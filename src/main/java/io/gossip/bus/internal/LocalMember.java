@@ -41,6 +41,7 @@ public final class LocalMember implements Shareable {
   private final AtomicReference<@Nullable Context> application = new AtomicReference<>();
   private volatile @Nullable MemberCalls fakeCalls;
   private volatile boolean node;
+  private volatile boolean sharesData;
 
   public LocalMember() {
     monitoring.sections().add(stats -> ServiceStats.addTo(stats, this));
@@ -137,6 +138,16 @@ public final class LocalMember implements Shareable {
   public Runnable useData(MemberData offered) {
     data.set(offered);
     return () -> data.compareAndSet(offered, null);
+  }
+
+  /** Sets whether the member has shared data, with or without the cluster manager. */
+  public void sharesData(boolean value) {
+    sharesData = value;
+  }
+
+  /** Whether a real peer runs without shared data. */
+  public boolean lacksSharedData() {
+    return peer.get() != null && !sharesData;
   }
 
   /** See {@link MemberData#handOver}. */

@@ -42,12 +42,13 @@ public final class SingletonMarker implements Encoding {
 
   /** Returns the value of the state key. */
   public static JsonObject toJson(Marker marker) {
-    JsonObject json = new JsonObject()
-        .put(TransientKeys.FIELD, true)
-        .put("phase", marker.phase().text())
-        .put("term", marker.term())
-        .put("exclusive", marker.exclusive())
-        .mergeIn(OverlapJson.encode(marker.evidence()));
+    JsonObject json =
+        new JsonObject()
+            .put(TransientKeys.FIELD, true)
+            .put("phase", marker.phase().text())
+            .put("term", marker.term())
+            .put("exclusive", marker.exclusive())
+            .mergeIn(OverlapJson.encode(marker.evidence()));
     Move.Reason stopped = marker.stopped();
     return stopped == null ? json : json.put("stopped", stopped.text());
   }
@@ -66,6 +67,8 @@ public final class SingletonMarker implements Encoding {
     return Arrays.stream(Phase.values())
         .filter(phase -> phase.text().equals(json.getValue("phase")))
         .findFirst()
-        .map(phase -> new Marker(phase, term.longValue(), exclusive, OverlapJson.decode(json), stopped));
+        .map(
+            phase ->
+                new Marker(phase, term.longValue(), exclusive, OverlapJson.decode(json), stopped));
   }
 }

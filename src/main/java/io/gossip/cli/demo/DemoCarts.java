@@ -2,7 +2,9 @@ package io.gossip.cli.demo;
 
 import io.gossip.client.GossipClient;
 import io.gossip.client.KeyedInstance;
+import io.gossip.client.KeyedOptions;
 import io.gossip.client.KeyedService;
+import io.gossip.client.SingletonOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,9 +42,11 @@ final class DemoCarts extends VerticleBase {
     GossipClient client = GossipClient.create(vertx);
     KeyedService carts = client.keyed(SERVICE);
     KeyedInstance cart = request -> Future.succeededFuture(peer);
+    boolean sharedData = vertx.isClustered();
+    SingletonOptions billing = new SingletonOptions().setExclusive(sharedData);
     return carts
-        .serve(key -> Future.succeededFuture(cart))
-        .compose(serving -> client.singleton(SINGLETON, Billing::new))
+        .serve(new KeyedOptions().setExclusive(sharedData), key -> Future.succeededFuture(cart))
+        .compose(serving -> client.singleton(SINGLETON, Billing::new, billing))
         .onSuccess(offered -> vertx.setPeriodic(REQUEST_MILLIS, due -> send(carts)));
   }
 

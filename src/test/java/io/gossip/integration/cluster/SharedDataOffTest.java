@@ -6,13 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.Slow;
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.client.GossipClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.SharedData;
 import java.nio.file.Path;
@@ -50,10 +46,6 @@ class SharedDataOffTest {
       assertThatThrownBy(() -> await(call))
           .hasMessageContaining("set the options sharedData (disk or memory) and expectNodes");
     }
-    await(node.deployVerticle(GossipClusterManager.of(node).relay()));
-    String rosters = KeyedRosters.address(Addresses.DEFAULT.prefix());
-    assertThatThrownBy(() -> await(new LocalBus(node).request(rosters, new JsonObject())))
-        .hasMessageContaining("set the option sharedData");
     assertThat(await(GossipClusterManager.of(node).ready())).isTrue();
     assertThat(folder).isEmptyDirectory();
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import examples.SingletonCalls;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
+import io.gossip.client.NotExclusive;
 import io.gossip.node.Waiting;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -73,6 +74,7 @@ class SingletonCallsTest {
                       handled.add(order.getInteger("number"));
                       return vertx.timer(50).map(order);
                     }));
-    return new SingletonCalls(vertx, client, await(client.singleton("billing", () -> billing)));
+    return new SingletonCalls(
+        vertx, client, await(client.singleton("billing", () -> billing, NotExclusive.singleton())));
   }
 }

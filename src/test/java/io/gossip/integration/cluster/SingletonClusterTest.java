@@ -98,7 +98,7 @@ class SingletonClusterTest {
                   return verticle.get();
                 },
                 options)
-            : client.singleton("job", verticle, options));
+            : client.singleton("job", verticle, new SingletonOptions(options).setExclusive(false)));
   }
 
   private SingletonDeployment offer(String name, long stopMillis) throws Exception {

@@ -15,6 +15,7 @@ import io.gossip.Slow;
 import io.gossip.bus.DirectRequest;
 import io.gossip.client.GossipClient;
 import io.gossip.client.KeyedInstance;
+import io.gossip.client.KeyedOptions;
 import io.gossip.client.SingletonDeployment;
 import io.gossip.client.SingletonOptions;
 import io.gossip.integration.cluster.ShutdownFixture.Service;
@@ -74,7 +75,8 @@ class SingletonDrainTest {
             host.deployVerticle(
                 context ->
                     GossipClient.create(host)
-                        .singleton("billing", () -> singleton, options)
+                        .singleton(
+                            "billing", () -> singleton, options.setExclusive(host.isClustered()))
                         .map(made -> offer = made)));
     awaitRunning(host, offer);
   }
@@ -170,7 +172,8 @@ class SingletonDrainTest {
                     () -> {
                       starting.complete();
                       return service;
-                    }));
+                    },
+                    options.setExclusive(host.isClustered())));
     awaitRunning(host, offer);
 
     Future<Void> stopped = offer.close();
@@ -275,7 +278,9 @@ class SingletonDrainTest {
             context ->
                 GossipClient.create(host)
                     .keyed("carts")
-                    .serve(key -> Future.succeededFuture(cart))));
+                    .serve(
+                        new KeyedOptions().setExclusive(host.isClustered()),
+                        key -> Future.succeededFuture(cart))));
     await(GossipClient.create(host).keyed("carts").request("alice", ""));
     offer(service);
 

@@ -59,6 +59,7 @@ public final class PeerData {
    */
   public Future<Void> start(InnerPeer peer, Supplier<Future<?>> startPeer) {
     raftPeer.use(peer);
+    member.sharesData(node.agreement() != null);
     opened = openDirectory(peer);
     return opened
         .compose(read -> startPeer.get().mapEmpty())
@@ -94,6 +95,7 @@ public final class PeerData {
   void withdraw() {
     node.withdraw();
     member.joinedAsNode(false);
+    member.sharesData(false);
   }
 
   public DataNode node() {

@@ -29,7 +29,7 @@ final class Rosters {
   Future<JsonObject> serve(Object body) {
     Agreement used = agreement.get();
     if (used == null) {
-      throw FailureCode.CONFLICT.failure(DataNode.REMEDY);
+      throw FailureCode.CONFLICT.failure("this member has none");
     }
     return used.<String, String>map(MAP)
         .compose(map -> serve(used, map, (JsonObject) body))
