@@ -18,6 +18,10 @@ import java.util.stream.Stream;
 
 /** The rules for the cluster's maps, locks and counters. */
 final class SharedDataFindings {
+  private static final String SOLE_VOTER =
+      " Of two nodes, only one votes, and exclusive keyed services and singletons stop with it."
+          + " To tolerate its loss, run three nodes or keep shared data in PostgreSQL."
+          + " Services for which two instances are harmless can use setExclusive(false).";
   private static final String KEEP_RUNNING =
       "Keep the remaining nodes running, because they may hold the last copy.";
 
@@ -119,7 +123,7 @@ final class SharedDataFindings {
             Severity.CRITICAL,
             "Quorum lost: maps, locks and counters are unavailable",
             String.join(" ", causes),
-            quorumAdvice(report, missing, unreachable),
+            quorumAdvice(report, missing, unreachable) + (voters == 1 ? SOLE_VOTER : ""),
             Stream.concat(missing.stream(), unreachable ? Stream.empty() : idle.stream()).toList(),
             0));
   }

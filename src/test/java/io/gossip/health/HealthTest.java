@@ -1,5 +1,6 @@
 package io.gossip.health;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.bus.ConditionJson;
@@ -163,6 +164,13 @@ class HealthTest {
     new QuorumLoss("b", List.of("a", "b", "c"), List.of(), "too few replicas. Recover")
         .addTo(stats);
     assertEquals("Too few replicas.", health().findings().get(0).text());
+  }
+
+  @Test
+  void theLossOfASoleVoterNamesTheRemediesForTwoNodes() {
+    new QuorumLoss("b", List.of("a"), List.of("a"), "reason").addTo(stats);
+    assertThat(health().findings().getFirst().advice())
+        .contains("gossip recover", "three nodes", "PostgreSQL", "setExclusive(false)");
   }
 
   @Test
