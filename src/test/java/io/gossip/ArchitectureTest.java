@@ -33,6 +33,9 @@ class ArchitectureTest {
           "Contexts uses ContextInternal",
           // Context does not tell whether its verticle is a child.
           "Contexts uses DeploymentContext",
+          // Vertx lists the IDs of its deployments, but does not report when they end.
+          "Contexts uses Deployment",
+          "Contexts uses DeploymentManager",
           // Neither a close hook nor a context outside the current deployment is public.
           "Contexts uses VertxInternal",
           // The parameter type of VertxServiceProvider.init.

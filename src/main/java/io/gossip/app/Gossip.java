@@ -37,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  * the cluster manager runs is shared in the same way, but ends only with Vert.x. If other code
  * undeploys any of the verticles, the next call stops the rest and starts a new member.
  *
+ * <p>When Vert.x closes, the member keeps running until all of the application's verticles have
+ * stopped, whether or not they have a share. After 10 s it leaves anyway, and so releases its
+ * locks.
+ *
  * <p>Thread-safe; futures complete on the caller's context.
  *
  * <h2>Membership events</h2>

@@ -20,10 +20,12 @@ final class MemberSharedData implements SharedData {
 
   private final Vertx vertx;
   private final MemberData data;
+  private final HeldLocks locks;
 
-  MemberSharedData(Vertx vertx, MemberData data) {
+  MemberSharedData(Vertx vertx, MemberData data, HeldLocks locks) {
     this.vertx = vertx;
     this.data = data;
+    this.locks = locks;
   }
 
   @Override
@@ -48,7 +50,7 @@ final class MemberSharedData implements SharedData {
     if (timeout < 0) {
       throw new IllegalArgumentException("timeout must be >= 0");
     }
-    return Contexts.onCurrent(vertx, data.lock(name, timeout));
+    return Contexts.onCurrent(vertx, data.lock(name, timeout).map(lock -> locks.add(name, lock)));
   }
 
   @Override

@@ -18,6 +18,9 @@ final class Share {
   private @Nullable Future<Void> closed;
   private volatile Runnable removeHook = () -> {};
 
+  /** The member then still serves the verticles that are stopping, which may use this share. */
+  private boolean endedWithVertx;
+
   /** Written only on the context of {@link #members}. */
   private volatile @Nullable SharedMember member;
 
@@ -44,13 +47,16 @@ final class Share {
         });
   }
 
-  SharedData sharedData() {
-    requireOpen();
+  synchronized SharedData sharedData() {
+    if (!endedWithVertx) {
+      requireOpen();
+    }
     return Objects.requireNonNull(member).sharedData();
   }
 
   synchronized Future<Void> close() {
     if (closed == null) {
+      endedWithVertx = members.closing();
       removeHook.run();
       closed = members.call(() -> members.release(member));
     }

@@ -13,7 +13,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.SharedData;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,8 @@ final class SharedMember {
   /** The member must leave before the process is killed, usually 30 s after SIGTERM. */
   private static final long MAX_USERS_WAIT_SECONDS = 10;
 
+  private static final int MAX_LISTED_LOCKS = 20;
+
   private static final String UNDEPLOYED = "The member was undeployed; call Gossip.start again";
 
   private final Context context;
@@ -35,10 +39,12 @@ final class SharedMember {
   private final Configuration configuration;
   private final boolean managed;
   private final Composition parts;
+  private final HeldLocks locks = new HeldLocks();
   private final Promise<Void> unused = Promise.promise();
   private Future<Void> started = Future.succeededFuture();
   private @Nullable Future<GossipDashboard> mounted;
   private @Nullable Future<Void> ended;
+  private @Nullable Future<?> usersStopped;
   private int users;
 
   /** A managed member deploys nothing, because the cluster manager runs its verticles. */
@@ -160,7 +166,7 @@ final class SharedMember {
                 + " expectNodes, or pass an Agreement to Gossip.start";
     return LocalMember.of(vertx, configuration.address())
         .data()
-        .map(data -> new MemberSharedData(vertx, data))
+        .map(data -> new MemberSharedData(vertx, data, locks))
         .orElseThrow(() -> new IllegalStateException(problem));
   }
 
@@ -168,17 +174,35 @@ final class SharedMember {
     return mounted == null ? Future.succeededFuture() : mounted.compose(GossipDashboard::close);
   }
 
-  /** Called by each part on its own thread. */
-  private Future<Void> awaitUsers() {
-    return Contexts.after(context, unused.future())
-        .timeout(MAX_USERS_WAIT_SECONDS, TimeUnit.SECONDS)
-        .onFailure(
-            late -> {
-              if (unused.tryComplete()) {
-                LOG.warn(
-                    "Leaving the cluster although a verticle that called Gossip.start has not stopped within {} s",
-                    MAX_USERS_WAIT_SECONDS);
-              }
-            });
+  /** Called by each part on its own thread, when Vert.x closes. */
+  private Future<?> awaitUsers() {
+    return Contexts.after(context, Future.succeededFuture()).compose(_ -> usersStopped());
+  }
+
+  /** Any verticle may use the member, even if only {@code main} or a sibling has a share. */
+  private Future<?> usersStopped() {
+    if (usersStopped == null) {
+      // A member that was already ending has no users, and a verticle may be waiting for its end.
+      Future<?> verticles =
+          ended == null ? Composition.applicationEnded(vertx) : Future.succeededFuture();
+      usersStopped =
+          Contexts.after(context, Future.join(unused.future(), verticles))
+              .timeout(MAX_USERS_WAIT_SECONDS, TimeUnit.SECONDS)
+              .onFailure(_ -> warnOfRunningVerticle());
+    }
+    return usersStopped;
+  }
+
+  private void warnOfRunningVerticle() {
+    List<String> held = locks.names();
+    String listed = held.stream().limit(MAX_LISTED_LOCKS).collect(Collectors.joining(", "));
+    int unlisted = held.size() - MAX_LISTED_LOCKS;
+    LOG.warn(
+        "Leaving the cluster although a verticle has not stopped within {} s{}{}",
+        MAX_USERS_WAIT_SECONDS,
+        held.isEmpty()
+            ? ""
+            : ". Other members can now take the locks that it may still use: " + listed,
+        unlisted > 0 ? " and " + unlisted + " more" : "");
   }
 }

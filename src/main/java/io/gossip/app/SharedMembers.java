@@ -44,6 +44,11 @@ final class SharedMembers implements Shareable {
     return registry.computeIfAbsent("members", first -> new SharedMembers(vertx));
   }
 
+  /** Whether Vert.x has begun to close. May be called on any thread. */
+  boolean closing() {
+    return Contexts.closing(vertx);
+  }
+
   /** Runs an action on the members' context. The result has no context. */
   <T> Future<T> call(Supplier<Future<T>> action) {
     Promise<T> done = Promise.promise();

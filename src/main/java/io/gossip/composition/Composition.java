@@ -94,6 +94,21 @@ public final class Composition {
     return this;
   }
 
+  /**
+   * Completes on any thread once the application's current verticles have ended. The verticles of
+   * members do not count, because they wait for each other and for the application.
+   */
+  public static Future<?> applicationEnded(Vertx vertx) {
+    List<Context> verticles = Contexts.ofVerticles(vertx, verticle -> !ofMember(verticle));
+    return Future.join(verticles.stream().map(Contexts::undeployed).toList());
+  }
+
+  private static boolean ofMember(Deployable verticle) {
+    return verticle instanceof Part
+        || verticle instanceof GossipVerticle
+        || verticle instanceof StorageVerticle;
+  }
+
   public Optional<WebVerticle> webVerticle() {
     return Optional.ofNullable(dashboard);
   }

@@ -2,12 +2,16 @@ package io.gossip.bus.internal;
 
 import io.vertx.core.Closeable;
 import io.vertx.core.Context;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.deployment.DeploymentContext;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -119,6 +123,16 @@ public final class Contexts {
   /** Completes once a verticle's timers, consumers, servers and clients have been closed. */
   public static Future<Void> undeployed(Context verticle) {
     return resources(verticle).future();
+  }
+
+  /** Returns the contexts of the deployed verticle instances, including children. */
+  public static List<Context> ofVerticles(Vertx vertx, Predicate<Deployable> wanted) {
+    return ((VertxInternal) vertx)
+        .deploymentManager().deployments().stream()
+            .map(DeploymentContext::deployment)
+            .filter(deployment -> deployment.instances().stream().anyMatch(wanted))
+            .flatMap(deployment -> deployment.contexts().stream())
+            .toList();
   }
 
   /** Closes a verticle's timers, consumers, servers and clients without waiting for its stop. */

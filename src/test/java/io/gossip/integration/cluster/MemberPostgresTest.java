@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.Slow;
 import io.gossip.app.Gossip;
 import io.gossip.integration.cluster.DataMembers.Member;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgBuilder;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,6 +26,9 @@ public class MemberPostgresTest {
 
   /** Longer than the test, so that only a release frees a lock. */
   private static final long LEASE_MILLIS = 600_000;
+
+  /** A lock that is not renewed while Vert.x closes expires within the wait for the verticles. */
+  private static final long SHORT_LEASE_MILLIS = 5_000;
 
   @Rule public final DataMembers members = new DataMembers();
 
@@ -52,6 +58,38 @@ public class MemberPostgresTest {
     FencedLock next = (FencedLock) within(30, second.data().getLock("report"));
     assertThat(next.fence()).isGreaterThan(held.fence());
     assertThat(second.stats().containsKey("notReady")).isFalse();
+  }
+
+  @Test
+  public void aLockOutlastsTheStopOfAVerticleWithoutAShare() throws Exception {
+    Vertx vertx = members.vertx();
+    Supplier<Agreement> shortLeases =
+        () -> ((PostgresAgreement) agreement(vertx).get()).leaseMillis(SHORT_LEASE_MILLIS);
+    Member first = members.start(vertx, members.managers.withoutRaft(), shortLeases);
+    Member second = start();
+    FencedLock lock = (FencedLock) within(30, first.data().getLock("job"));
+    Promise<Boolean> heldAtTheEnd = Promise.promise();
+    VerticleBase job =
+        new VerticleBase() {
+          @Override
+          public Future<?> stop() {
+            return vertx
+                .timer(SHORT_LEASE_MILLIS + 1_000)
+                .compose(_ -> lock.held())
+                .onComplete(heldAtTheEnd);
+          }
+        };
+    await(vertx.deployVerticle(job));
+    Future<Boolean> takenAfterTheJob =
+        second
+            .data()
+            .getLockWithTimeout("job", 60_000)
+            .map(_ -> heldAtTheEnd.future().isComplete());
+
+    first.close();
+
+    assertThat(await(heldAtTheEnd.future())).isTrue();
+    assertThat(within(30, takenAfterTheJob)).isTrue();
   }
 
   @Test
