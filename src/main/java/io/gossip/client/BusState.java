@@ -3,6 +3,7 @@ package io.gossip.client;
 import static io.gossip.client.BusGossipClient.given;
 
 import io.gossip.bus.Addresses;
+import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.StateJson;
 import io.gossip.bus.StateList;
@@ -19,12 +20,23 @@ final class BusState implements StateClient {
   private final LocalBus bus;
   private final Addresses addresses;
   private final SharedKeyWrites writes;
+  private final boolean storeErrors;
 
   BusState(GossipClient client, LocalBus bus, Addresses addresses, SharedKeyWrites writes) {
+    this(client, bus, addresses, writes, false);
+  }
+
+  private BusState(
+      GossipClient client,
+      LocalBus bus,
+      Addresses addresses,
+      SharedKeyWrites writes,
+      boolean storeErrors) {
     this.client = client;
     this.bus = bus;
     this.addresses = addresses;
     this.writes = writes;
+    this.storeErrors = storeErrors;
   }
 
   @Override
@@ -36,20 +48,39 @@ final class BusState implements StateClient {
     if (!given("channel", channel).isEmpty()) {
       body.put("channel", channel);
     }
-    return bus.request(addresses.stateSet(), body).map(StateJson::decode);
+    return change(addresses.stateSet(), body).map(StateJson::decode);
   }
 
   @Override
   public Future<StateEntry> setTransient(String key, JsonObject value) {
     JsonObject body =
         JsonObject.of("key", given("key", key), "value", given("value", value), "transient", true);
-    return bus.request(addresses.stateSet(), body).map(StateJson::decode);
+    return change(addresses.stateSet(), body).map(StateJson::decode);
   }
 
   @Override
   public Future<Void> delete(String key) {
-    return bus.request(addresses.stateDelete(), new JsonObject().put("key", given("key", key)))
+    return change(addresses.stateDelete(), new JsonObject().put("key", given("key", key)))
         .mapEmpty();
+  }
+
+  @Override
+  public StateClient withStoreErrors() {
+    return new BusState(client, bus, addresses, writes, true);
+  }
+
+  private Future<JsonObject> change(String address, JsonObject body) {
+    return bus.request(address, body)
+        .map(
+            reply -> {
+              if (storeErrors && !reply.getBoolean("stored", true)) {
+                throw FailureCode.INTERNAL.failure(
+                    "the store has not written the change of the key "
+                        + body.getString("key")
+                        + ". The change is in effect, but a restart may undo it; see the peer's health for the cause");
+              }
+              return reply;
+            });
   }
 
   @Override
@@ -83,7 +114,7 @@ final class BusState implements StateClient {
 
   @Override
   public SharedRegister register(String name) {
-    return new SharedRegister(client, writes, given("name", name));
+    return new SharedRegister(client, this, writes, given("name", name));
   }
 
   @Override
@@ -93,7 +124,7 @@ final class BusState implements StateClient {
 
   @Override
   public SharedSet sharedSet(String name) {
-    return new SharedSet(client, writes, given("name", name));
+    return new SharedSet(client, this, writes, given("name", name));
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.function.Function;
  */
 final class SharedKey<V> {
   private final GossipClient client;
+  private final StateClient state;
   private final SharedKeyWrites writes;
   private final String key;
   private final BiFunction<String, JsonObject, V> part;
@@ -28,12 +29,14 @@ final class SharedKey<V> {
    */
   SharedKey(
       GossipClient client,
+      StateClient state,
       SharedKeyWrites writes,
       String key,
       BiFunction<String, JsonObject, V> part,
       BiFunction<V, V, V> merge,
       V nothing) {
     this.client = client;
+    this.state = state;
     this.writes = writes;
     this.key = key;
     this.part = part;
@@ -43,7 +46,7 @@ final class SharedKey<V> {
 
   /** What all peers together have written. */
   Future<V> read() {
-    return client.state().list().map(list -> merged(list.entries()));
+    return state.list().map(list -> merged(list.entries()));
   }
 
   private V merged(List<StateEntry> entries) {
@@ -101,7 +104,7 @@ final class SharedKey<V> {
                 .compose(
                     self ->
                         read()
-                            .compose(all -> client.state().set(key, change.apply(self.name(), all)))
+                            .compose(all -> state.set(key, change.apply(self.name(), all)))
                             .mapEmpty()));
   }
 }

@@ -21,10 +21,11 @@ public final class SharedRegister {
 
   private final SharedKey<Register> shared;
 
-  SharedRegister(GossipClient client, SharedKeyWrites writes, String name) {
+  SharedRegister(GossipClient client, StateClient state, SharedKeyWrites writes, String name) {
     shared =
         new SharedKey<>(
             client,
+            state,
             writes,
             KEY + name,
             (peer, json) -> Register.of(Register.decode(peer, json, System.currentTimeMillis())),

@@ -12,10 +12,11 @@ import java.util.Set;
 public final class SharedSet {
   private final SharedKey<ObservedRemoveSet> shared;
 
-  SharedSet(GossipClient client, SharedKeyWrites writes, String name) {
+  SharedSet(GossipClient client, StateClient state, SharedKeyWrites writes, String name) {
     shared =
         new SharedKey<>(
             client,
+            state,
             writes,
             "set:" + name,
             (peer, json) -> ObservedRemoveSet.ofJson(json, System.currentTimeMillis()),

@@ -25,7 +25,7 @@ public interface StateClient {
    * and values, or 1,000 keys; the message includes the size and the limit.
    *
    * <p>Waits up to 10 s for the store, if there is one. Succeeds even if the store cannot write,
-   * which the peer's health reports.
+   * unless this client comes from {@link #withStoreErrors}.
    *
    * @param ttlMillis the time to live, which restarts with each write; 0 for no expiry
    * @param channel the channel whose members can see the entry; empty for all members
@@ -49,8 +49,26 @@ public interface StateClient {
         new UnsupportedOperationException("This client does not support transient keys"));
   }
 
-  /** Deletes a key of this peer. Fails with NOT_FOUND if the key does not exist. */
+  /**
+   * Deletes a key of this peer, and waits for the store like {@code set}. Fails with NOT_FOUND if
+   * the key does not exist.
+   */
   Future<Void> delete(String key);
+
+  /**
+   * Returns a client whose changes fail with INTERNAL if the peer's store has not written them.
+   * This includes the changes to its registers and sets. Such a change is still in effect on all
+   * members, but a restart of this peer may undo it. A peer without a store reports no such error.
+   *
+   * <pre>{@code
+   * client.state().withStoreErrors().set("offset", 42)
+   * }</pre>
+   *
+   * @since 0.9.0
+   */
+  default StateClient withStoreErrors() {
+    throw new UnsupportedOperationException("This client does not report errors of the store");
+  }
 
   /** Gets an entry of this peer. Fails with NOT_FOUND if the key does not exist. */
   Future<StateEntry> get(String key);
