@@ -25,6 +25,7 @@ class FailedReleaseTest {
   private final Set<String> releasing = new HashSet<>();
   private final Set<Task> refused = new HashSet<>();
   private boolean storeDown = true;
+  private boolean discards;
   private boolean drained;
   private Node a;
   private Node m;
@@ -37,6 +38,9 @@ class FailedReleaseTest {
             assertThat(releasing.add(task.key())).as("one attempt at a time").isTrue();
             if (storeDown) {
               refused.add(task);
+              if (discards) {
+                node.member.end(task, false);
+              }
               done.run();
             } else {
               store.call(done);
@@ -80,6 +84,16 @@ class FailedReleaseTest {
     assertEquals(0, cluster.overlaps);
     assertEquals(1, m.counter("releases"));
     assertEquals(0, m.counter("release_failures"));
+    assertThat(drained).isTrue();
+  }
+
+  @Test
+  void aReleaseThatDiscardsItsInstanceIsNotRepeated() {
+    load(true, 1);
+    discards = true;
+    drain();
+    cluster.run(100);
+    assertEquals(1, cluster.count("m cannot release"));
     assertThat(drained).isTrue();
   }
 
