@@ -53,6 +53,9 @@ final class HealthOracle {
           new Source(call.caller, call.kind),
           (source, old) ->
               call.failure == null ? null : new Failures(old == null ? call : old.first, call));
+      if (call.kind == Calls.Kind.SINGLETON_START && call.failure == null) {
+        failing.keySet().removeIf(source -> served(source, call));
+      }
     }
     failing.keySet().removeIf(source -> !source.caller.active());
     failing.values().forEach(this::checkFailures);
@@ -69,6 +72,11 @@ final class HealthOracle {
             process, Severity.CRITICAL, Rule.HEALTH_SHOWS_OUTAGE, evidence + ", like all others");
       }
     }
+  }
+
+  /** A singleton that has started ends the failures of all candidates that can reach it. */
+  private boolean served(Source source, Call start) {
+    return source.kind == start.kind && cluster.network.connects(source.caller, start.caller);
   }
 
   /** Until its first leader, a node reports only calls that have timed out, at its next check. */

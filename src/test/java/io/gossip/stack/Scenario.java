@@ -272,6 +272,17 @@ enum Scenario {
       Rule.HEALTH_SHOWS_SERVICES,
       Setup.of(Backend.NONE, 3),
       (accidents, cluster) -> accidents.stopStore(30_000)),
+  SINGLETON_RUNS_BETWEEN_TWO_OUTAGES_OF_THE_STORE(
+      Rule.HEALTH_SHOWS_SERVICES,
+      Setup.of(Backend.MEMORY, 5),
+      (accidents, cluster) -> {
+        for (int outage = 0; outage < 2; outage++) {
+          Machine host = cluster.jobs.running().get(0).machine;
+          accidents.stopStore(2_000);
+          accidents.restart(host, true, 0, same -> {});
+          cluster.time.run(20_000);
+        }
+      }),
   FIRST_LOOKUP_OF_A_SERVER_FAILS(
       Rule.UPDATE_KEPT,
       Setup.ofDefaults(Backend.NONE, 3, false).withCarts(false, true),
