@@ -5,8 +5,10 @@ import io.gossip.health.Severity;
 import io.gossip.stack.Faults.Fault;
 import io.gossip.stack.Faults.Kind;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Watches that health reports nothing that the injected faults and the real calls rule out. */
 final class FalseFindingOracle {
@@ -110,6 +112,7 @@ final class FalseFindingOracle {
   private boolean mayCatchUp(AppProcess process) {
     return !steady(process)
         || isolatedByOthersFaults(process, CATCH_UP_MILLIS)
+        || outnumberedByCutsAndKills(process)
         || cluster.faults.recently(
             AFTERMATH_MILLIS,
             fault ->
@@ -126,6 +129,32 @@ final class FalseFindingOracle {
     return faults.size() > 1
         && faults.stream().anyMatch(each -> each.kind == Kind.CUT)
         && cluster.carts.oracle.sides.cutOff(process, process.now() - millis, process.now());
+  }
+
+  /**
+   * A process that was killed just before a cut, or during it, is still a member. A side without a
+   * majority of the members declares no failure for some time, and cannot tell it from a running
+   * one.
+   */
+  private boolean outnumberedByCutsAndKills(AppProcess process) {
+    List<Fault> cuts =
+        cluster.faults.recent(CATCH_UP_MILLIS).stream()
+            .filter(each -> each.kind == Kind.CUT)
+            .toList();
+    Set<Machine> killed = new HashSet<>();
+    Set<Machine> silent = new HashSet<>();
+    for (Fault cut : cuts) {
+      silent.addAll(cut.affected);
+      cluster.faults.between(cut.start - NOTICED_MILLIS, cut.end).stream()
+          .filter(each -> each.kind == Kind.KILL)
+          .flatMap(each -> each.affected.stream())
+          .filter(machine -> !machine.up())
+          .forEach(killed::add);
+    }
+    silent.addAll(killed);
+    long reached =
+        cluster.running().stream().filter(each -> !silent.contains(each.machine)).count();
+    return !killed.isEmpty() && !silent.contains(process.machine) && silent.size() >= reached;
   }
 
   private static boolean steady(AppProcess process) {

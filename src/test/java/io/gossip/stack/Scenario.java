@@ -283,6 +283,14 @@ enum Scenario {
           cluster.time.run(20_000);
         }
       }),
+  CUTS_AND_LOST_HOSTS_LEAVE_NO_MAJORITY(
+      Rule.NO_FALSE_FINDING,
+      Setup.of(Backend.NONE, 7),
+      (accidents, cluster) -> {
+        cluster.time.run(10_000);
+        first(cluster, 2).forEach(accidents::loseHost);
+        accidents.cut(first(cluster, 2), 20_000);
+      }),
   FIRST_LOOKUP_OF_A_SERVER_FAILS(
       Rule.UPDATE_KEPT,
       Setup.ofDefaults(Backend.NONE, 3, false).withCarts(false, true),
