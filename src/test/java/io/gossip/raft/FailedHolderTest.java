@@ -32,6 +32,36 @@ class FailedHolderTest {
   }
 
   @Test
+  void aNewLeaderWaitsForTheLeaseThatItsPredecessorHasConfirmed() {
+    Node successor = nodes.get(2);
+    Held own = cluster.await(leader.consensus.lock("own", 1_000));
+    CompletableFuture<Held> waiter = successor.consensus.lock("own", 60_000);
+    network.run(5_000);
+    long asked = network.now();
+    assertThat(cluster.await(leader.consensus.holds(own, 1_000))).isTrue();
+
+    network.cut(List.of(leader));
+    for (Node node : List.of(holder, successor)) {
+      node.falselyFailed = List.of(leader.id);
+      node.consensus.nodesChanged();
+    }
+
+    cluster.await(waiter);
+    assertThat(network.now() - asked).isBetween(3_000L, 4_000L);
+  }
+
+  @Test
+  void aCrashedLeaderLosesItsLockRightAfterTheElection() {
+    cluster.await(leader.consensus.lock("own", 1_000));
+    CompletableFuture<Held> waiter = holder.consensus.lock("own", 60_000);
+    network.run(100);
+
+    network.kill(leader);
+
+    assertThat(network.runUntil(1_000, waiter::isDone)).isTrue();
+  }
+
+  @Test
   void aHolderThatRefutesItsFailureWithinTheLeaseKeepsTheLock() {
     declareFailed();
     network.run(500);

@@ -165,6 +165,8 @@ public final class LeaderTasks {
       probedLeaveAt = nodeTracker.lastLeaveAt();
       ignore(leader.write(RaftCodec.newTerm()));
     }
+    GroupView view = leader.view();
+    leases.leads(view);
     Map<String, Long> lives = leader.state().callers();
     lives.forEach(
         (node, life) -> {
@@ -173,7 +175,6 @@ public final class LeaderTasks {
           }
         });
     evictSilentHolders(leader, lives);
-    GroupView view = leader.view();
     if (view.group().succession() > 1 && host.now() >= lockCheckAt) {
       lockCheckAt = host.now() + LOCK_CHECK_MILLIS;
       checkLocks(leader, lives);
@@ -228,6 +229,7 @@ public final class LeaderTasks {
         .map(lock -> lock.owner().node())
         .distinct()
         .filter(run -> routes.silentMillis(nodeTracker.nodeOf(run)) > SILENT_HOLDER_MILLIS)
+        .filter(run -> !leases.inherited())
         .forEach(run -> evict(leader, run, lives.getOrDefault(run, 0L)));
   }
 

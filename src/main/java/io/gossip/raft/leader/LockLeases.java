@@ -1,9 +1,12 @@
 package io.gossip.raft.leader;
 
 import io.gossip.member.Newest;
+import io.gossip.raft.model.Group;
+import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Host;
 import io.gossip.raft.model.Operation;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delays the eviction of a process that may still rely on a lock. A process that returns from a cut
@@ -16,9 +19,26 @@ final class LockLeases {
 
   private final Host host;
   private final Map<String, Long> ends = Newest.added(Presence.MAX_ABSENT);
+  private @Nullable Group group;
+  private long term;
+  private long inheritedUntil = Long.MIN_VALUE;
 
   LockLeases(Host host) {
     this.host = host;
+  }
+
+  /** Notes the term in which this node leads. Call it before any eviction. */
+  void leads(GroupView view) {
+    if (view.term() != term || !view.group().equals(group)) {
+      group = view.group();
+      term = view.term();
+      inheritedUntil = host.now() + LEASE_MILLIS;
+    }
+  }
+
+  /** Whether a lease that the previous leader has confirmed may still run. */
+  boolean inherited() {
+    return host.now() < inheritedUntil;
   }
 
   /** Records a request. Returns false if serving it could give a failed process a new lease. */
@@ -36,6 +56,7 @@ final class LockLeases {
 
   /** Whether an absent process keeps its locks for now. One that crashed or left never does. */
   boolean protects(String run) {
-    return host.now() < ends.getOrDefault(run, Long.MIN_VALUE) && host.timedOut(run);
+    return (inherited() || host.now() < ends.getOrDefault(run, Long.MIN_VALUE))
+        && host.timedOut(run);
   }
 }
