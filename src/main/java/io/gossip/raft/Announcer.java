@@ -6,6 +6,7 @@ import io.gossip.raft.engine.Replica;
 import io.gossip.raft.leader.NodeTracker;
 import io.gossip.raft.leader.Quorum;
 import io.gossip.raft.leader.Reports;
+import io.gossip.raft.leader.Witnesses;
 import io.gossip.raft.message.ControlMessage;
 import io.gossip.raft.message.NodeReport;
 import io.gossip.raft.message.NodeReport.Service;
@@ -48,6 +49,7 @@ final class Announcer {
   private final NodeTracker nodeTracker;
   private final Quorum quorum;
   private final Reports reports;
+  private final Witnesses witnesses;
   private final Availability availability;
   private @Nullable NodeReport report;
   private @Nullable GroupView reportedView;
@@ -73,6 +75,7 @@ final class Announcer {
       NodeTracker nodeTracker,
       Quorum quorum,
       Reports reports,
+      Witnesses witnesses,
       Availability availability) {
     this.availability = availability;
     this.host = host;
@@ -84,6 +87,7 @@ final class Announcer {
     this.nodeTracker = nodeTracker;
     this.quorum = quorum;
     this.reports = reports;
+    this.witnesses = witnesses;
   }
 
   /** This node has left a group, whose fencing tokens later ones must exceed. */
@@ -164,6 +168,7 @@ final class Announcer {
     // A node whose disk has stalled may not have stored its data, so others must not rely on its
     // copy.
     boolean stalled = persistence.stalled();
+    GroupView effective = Objects.requireNonNull(local.effectiveView());
     NodeReport last = report;
     NodeReport next =
         new NodeReport(
@@ -180,9 +185,8 @@ final class Announcer {
             availability.observedIdle(),
             (meeting && !stalled) ? summary() : null,
             verdict,
-            Objects.requireNonNull(local.effectiveView()).voterNodes().stream()
-                .filter(nodeTracker::closed)
-                .toList());
+            effective.voterNodes().stream().filter(nodeTracker::closed).toList(),
+            witnesses.update(effective));
     if (!next.equals(last) || !view.equals(reportedView)) {
       next = next.with(next.version() + 1, next.data());
       reports.add(view, next);

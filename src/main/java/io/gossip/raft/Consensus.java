@@ -11,6 +11,7 @@ import io.gossip.raft.leader.LeaderTasks;
 import io.gossip.raft.leader.NodeTracker;
 import io.gossip.raft.leader.Quorum;
 import io.gossip.raft.leader.Reports;
+import io.gossip.raft.leader.Witnesses;
 import io.gossip.raft.message.BootstrapPaxos;
 import io.gossip.raft.message.ControlMessage;
 import io.gossip.raft.message.NodeReport;
@@ -65,6 +66,7 @@ public final class Consensus {
   private final Reports reports;
   private final NodeTracker nodeTracker;
   private final Quorum quorum;
+  private final Witnesses witnesses;
   private final ViewTracker views;
   private final LeaderTasks leaderTasks;
   private final RestartCheck check;
@@ -128,6 +130,14 @@ public final class Consensus {
     router = new RequestRouter(host, local, outbox, requests);
     locks = new LockClient(host, this::ask, requests);
     availability = new Availability(host, views, local, requests, quorum, reports);
+    witnesses =
+        new Witnesses(
+            host,
+            nodeTracker,
+            quorum,
+            reports,
+            routes,
+            () -> local.replica() != null || local.holdsCopy());
     announcer =
         new Announcer(
             host,
@@ -139,11 +149,12 @@ public final class Consensus {
             nodeTracker,
             quorum,
             reports,
+            witnesses,
             availability);
     merge = new OlderMerge(host, local, announcer, outbox, this::created);
     observer =
         new GroupObserver(
-            host, settings, persistence, views, local, quorum, reports, merge::offering);
+            host, settings, persistence, views, local, quorum, reports, witnesses, merge::offering);
     bootstrap =
         new Bootstrap(
             host,
@@ -519,6 +530,7 @@ public final class Consensus {
         || announcer.pending()
         || availability.pending()
         || disks.pending()
+        || pingsVoters()
         || unavailable
         || !routes.detours(0).isEmpty()
         || quorum.missingFor(0)
@@ -526,6 +538,11 @@ public final class Consensus {
             && (view.term() == 0
                 || view.voterNodes().contains(host.self())
                 || status.leader().isEmpty()));
+  }
+
+  /** A durable group is never given up, so it needs no witnesses. */
+  private boolean pingsVoters() {
+    return witnesses.awaitsAnswer() && !views.durable();
   }
 
   private void tick() {
@@ -547,6 +564,10 @@ public final class Consensus {
     GroupView view = local.effectiveView();
     if (view != null) {
       quorum.update(view);
+      if (pingsVoters()) {
+        view.voterNodes().forEach(routes::watch);
+      }
+      witnesses.unheard(view).forEach(announcer::sendView);
       recovery.tick(view);
       merge.offer(view);
       merge.decide(view.group());

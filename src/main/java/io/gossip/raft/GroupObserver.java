@@ -5,6 +5,7 @@ import io.gossip.raft.data.DataSummary;
 import io.gossip.raft.data.WriteHistory;
 import io.gossip.raft.leader.Quorum;
 import io.gossip.raft.leader.Reports;
+import io.gossip.raft.leader.Witnesses;
 import io.gossip.raft.message.NodeReport;
 import io.gossip.raft.message.NodeReport.Service;
 import io.gossip.raft.model.Group;
@@ -53,6 +54,7 @@ final class GroupObserver {
   private final LocalReplica local;
   private final Quorum quorum;
   private final Reports reports;
+  private final Witnesses witnesses;
   private final BooleanSupplier offering;
   private final Map<Group, OlderView> olderViews = Newest.added(MAX_GROUPS);
 
@@ -73,6 +75,7 @@ final class GroupObserver {
       LocalReplica local,
       Quorum quorum,
       Reports reports,
+      Witnesses witnesses,
       BooleanSupplier offering) {
     this.host = host;
     this.settings = settings;
@@ -81,6 +84,7 @@ final class GroupObserver {
     this.local = local;
     this.quorum = quorum;
     this.reports = reports;
+    this.witnesses = witnesses;
     this.offering = offering;
   }
 
@@ -214,14 +218,16 @@ final class GroupObserver {
   }
 
   private GroupFacts.Voters voters(GroupView view) {
-    return quorum.present(view)
-        ? GroupFacts.Voters.PRESENT
-        : new GroupFacts.Voters(
-            false,
-            quorum.ended(view),
-            quorum.handedOver(view) || host.awaitsDescription(),
-            quorum.overdue(),
-            host.now() < declaredUntil);
+    if (quorum.present(view)) {
+      return GroupFacts.Voters.PRESENT;
+    }
+    boolean unwitnessed = witnesses.none(view);
+    return new GroupFacts.Voters(
+        false,
+        unwitnessed || quorum.ended(view),
+        (!unwitnessed && quorum.handedOver(view)) || host.awaitsDescription(),
+        quorum.overdue(),
+        host.now() < declaredUntil);
   }
 
   private DataSet unreported(Group group) {

@@ -160,4 +160,29 @@ final class DataAccidents {
       }
     }
   }
+
+  /**
+   * Deletes the pods of a server and a client without a grace period. Their replacements have just
+   * joined through the client, and the server has not heard of them.
+   */
+  void replaceAllUnknownToTheServer() {
+    cluster.journal.note("delete all pods");
+    List<Machine> old = List.copyOf(cluster.machines);
+    Machine server = old.get(0);
+    Machine client = old.get(1);
+    Faults.Fault fault = cluster.faults.begin(Faults.Kind.LINKS, List.of(server));
+    Runnable repair =
+        cluster.network.change((a, b) -> a.equals(server) || b.equals(server), Conditions.CUT);
+    for (Machine machine : old) {
+      Machine next = cluster.add(machine.server);
+      next.resolver.own = () -> List.of(client.process.address());
+      cluster.time.after(200, () -> next.resolver.own = null);
+      cluster.start(next);
+    }
+    cluster.time.run(200);
+    old.forEach(cluster::kill);
+    repair.run();
+    fault.endIn(0);
+    cluster.machines.removeAll(old);
+  }
 }

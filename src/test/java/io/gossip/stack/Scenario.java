@@ -192,6 +192,10 @@ enum Scenario {
       Rule.DATA_SERVED,
       Setup.of(Backend.MEMORY, 3).asPods(200),
       (accidents, cluster) -> accidents.replaceAll(-cluster.random.nextInt(300))),
+  LAST_VOTER_NEVER_HEARS_OF_ITS_REPLACEMENTS(
+      Rule.DATA_SERVED,
+      Setup.of(Backend.MEMORY, 1).asPods(0).withClients(1),
+      (accidents, cluster) -> new DataAccidents(accidents).replaceAllUnknownToTheServer()),
   RESTART_WITHOUT_THE_DIRECTORY(
       Rule.VOTERS,
       Setup.of(Backend.DISK, 3),

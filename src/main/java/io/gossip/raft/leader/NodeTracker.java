@@ -123,6 +123,10 @@ public final class NodeTracker {
     unable.put(node, host.run(node));
   }
 
+  boolean unable(String node) {
+    return unable.containsKey(node);
+  }
+
   public void markStalled(String node) {
     stalledAt.put(node, host.now());
   }

@@ -92,7 +92,7 @@ public final class Quorum {
   }
 
   /** Silent nodes. Even a non-voter may by now belong to a majority that this node cannot see. */
-  private List<String> awaited(GroupView view) {
+  List<String> awaited(GroupView view) {
     if (view.voterNodes().stream().allMatch(nodeTracker::closed)) {
       // No voter has passed its seat on, so a node that vanished with them has not inherited one.
       return List.of();

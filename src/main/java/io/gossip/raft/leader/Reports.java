@@ -4,6 +4,7 @@ import io.gossip.member.Newest;
 import io.gossip.raft.data.DataSummary;
 import io.gossip.raft.data.WriteHistory;
 import io.gossip.raft.message.NodeReport;
+import io.gossip.raft.message.NodeReport.Knowledge;
 import io.gossip.raft.model.Endpoint;
 import io.gossip.raft.model.Group;
 import io.gossip.raft.model.GroupView;
@@ -81,6 +82,29 @@ public final class Reports {
     return entry == null || !entry.view.group().equals(view.group())
         ? List.of()
         : entry.report.idle();
+  }
+
+  boolean has(String node) {
+    return of(node) != null;
+  }
+
+  /** Whether a present node has said that it knows the group only from hearsay. */
+  boolean onlyHeardOf(String node, Group group) {
+    Entry entry = of(node);
+    return entry != null
+        && entry.view.group().equals(group)
+        && entry.report.knowledge() == Knowledge.HEARSAY;
+  }
+
+  /**
+   * Whether a process that is absent has last said that nodes of the group have failed. Present
+   * nodes do not count, because two of them would keep confirming each other.
+   */
+  boolean failureLeftBehind(GroupView view) {
+    return byRun.values().stream()
+        .filter(each -> each.report.knowledge() == Knowledge.FAILURE)
+        .filter(each -> each.view.group().equals(view.group()) && !view.newerThan(each.view))
+        .anyMatch(each -> !host.nodes().contains(each.report.node()));
   }
 
   /** Whether a present node has said that it follows another group. */

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param idle the nodes of the voters that do not acknowledge writes; only a leader knows them
  * @param data present only while the node sees another group, and then kept up to date
  * @param closed the nodes of the voters that are known to close without a successor
+ * @param knowledge what the node knows of a group whose quorum is missing
  */
 public record NodeReport(
     String node,
@@ -35,7 +36,8 @@ public record NodeReport(
     List<String> idle,
     @Nullable DataSummary data,
     @Nullable Verdict verdict,
-    List<String> closed) {
+    List<String> closed,
+    Knowledge knowledge) {
   /** Whether a group works, in ascending order. */
   public enum Service {
     /** It has no quorum, or has been without a leader for a while. */
@@ -48,6 +50,27 @@ public record NodeReport(
 
     Service(int code) {
       this.code = code;
+    }
+  }
+
+  /** Why a node expects that its group may still run somewhere. */
+  public enum Knowledge {
+    /** It has no reason: the voters did not know it, and it has seen no node fall silent. */
+    HEARSAY(0),
+    /** It sees the quorum, was known to the voters, or lists a missing node as running. */
+    FIRST_HAND(1),
+    /** A missing node has failed, as this node or one that has gone has seen. */
+    FAILURE(2);
+
+    private final int code;
+
+    Knowledge(int code) {
+      this.code = code;
+    }
+
+    /** What a report without this field means. Releases up to 0.8.0 never write it. */
+    private static Knowledge impliedBy(Service service) {
+      return service == Service.DOWN ? FAILURE : FIRST_HAND;
     }
   }
 
@@ -76,7 +99,8 @@ public record NodeReport(
         idle,
         newData,
         verdict,
-        closed);
+        closed,
+        knowledge);
   }
 
   public void write(ByteWriter out) {
@@ -91,30 +115,49 @@ public record NodeReport(
     if (verdict != null) {
       out.number(verdict.keep).all(verdict.discard, ByteWriter::number).flag(verdict.commanded);
     }
-    if (!closed.isEmpty()) {
+    boolean implied = knowledge == Knowledge.impliedBy(service);
+    if (!closed.isEmpty() || !implied) {
       out.all(closed, ByteWriter::text);
+    }
+    if (!implied) {
+      out.number(knowledge.code);
     }
   }
 
   /** Returns {@code null} at the end of the input, because older nodes send no report. */
   public static @Nullable NodeReport readTrailing(ByteReader in) {
-    return !in.more()
-        ? null
-        : new NodeReport(
-            in.text(),
-            in.text(),
-            in.number(),
-            service(in.small()),
-            in.flag(),
-            in.flag(),
-            in.flag(),
-            in.number() - 1,
-            in.number(),
-            in.flag(),
-            in.all(ByteReader::text),
-            in.flag() ? DataSummary.read(in) : null,
-            in.flag() ? new Verdict(in.number(), in.all(ByteReader::number), in.flag()) : null,
-            in.more() ? in.all(ByteReader::text) : List.of());
+    if (!in.more()) {
+      return null;
+    }
+    String node = in.text();
+    String run = in.text();
+    long version = in.number();
+    Service service = service(in.small());
+    return new NodeReport(
+        node,
+        run,
+        version,
+        service,
+        in.flag(),
+        in.flag(),
+        in.flag(),
+        in.number() - 1,
+        in.number(),
+        in.flag(),
+        in.all(ByteReader::text),
+        in.flag() ? DataSummary.read(in) : null,
+        in.flag() ? new Verdict(in.number(), in.all(ByteReader::number), in.flag()) : null,
+        in.more() ? in.all(ByteReader::text) : List.of(),
+        in.more() ? knowledge(in.small()) : Knowledge.impliedBy(service));
+  }
+
+  /** A value of a later release must not let this node give up the group. */
+  private static Knowledge knowledge(int code) {
+    return switch (code) {
+      case 0 -> Knowledge.HEARSAY;
+      case 1 -> Knowledge.FIRST_HAND;
+      default -> Knowledge.FAILURE;
+    };
   }
 
   private static Service service(int code) {

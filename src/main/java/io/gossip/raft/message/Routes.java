@@ -57,6 +57,7 @@ public final class Routes {
     long directAt = Long.MIN_VALUE;
     long relayedAt = Long.MIN_VALUE;
     boolean unanswered;
+    boolean heard;
     long silentMillis;
     int nextRelay;
   }
@@ -107,6 +108,12 @@ public final class Routes {
     expect(node, SLOW_PING_MILLIS);
     Route route = routes.get(node);
     return route == null ? 0 : route.silentMillis;
+  }
+
+  /** Whether any message of a present node has arrived. */
+  public boolean heardFrom(String node) {
+    Route route = routes.get(node);
+    return route != null && route.heard;
   }
 
   /** Returns the node through which messages to this one go. */
@@ -203,6 +210,7 @@ public final class Routes {
     if (route != null) {
       route.waitingSince = Long.MAX_VALUE;
       route.unanswered = false;
+      route.heard = true;
       route.silentMillis = 0;
     }
     switch (type) {

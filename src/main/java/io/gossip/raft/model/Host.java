@@ -1,6 +1,7 @@
 package io.gossip.raft.model;
 
 import io.gossip.member.Bytes;
+import io.gossip.member.MemberState;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -49,6 +50,11 @@ public interface Host {
   /** Whether an absent node was seen to leave by itself, as opposed to failing first. */
   default boolean leftInOrder(String node) {
     return false;
+  }
+
+  /** The state of the member that has a node's name; empty if no such member is listed. */
+  default Optional<MemberState> memberState(String node) {
+    return Optional.empty();
   }
 
   /** Whether a process was declared failed only for its silence, so that it may still run. */

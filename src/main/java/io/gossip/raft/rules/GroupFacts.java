@@ -75,8 +75,9 @@ public record GroupFacts(
    * The voters of this node's group.
    *
    * @param present whether a majority of them is
-   * @param ended whether none of the missing ones can return
-   * @param handedOver whether a missing one has closed in order, or a live member is unknown yet
+   * @param ended whether none of the missing ones can return, or the group has no witness
+   * @param handedOver whether a missing one of a group with a witness has closed in order, or a
+   *     live member is unknown yet
    * @param overdue whether the quorum has been missing for {@code restartMillis}
    * @param declaredLost whether an operator has asked this node to recover
    */

@@ -11,6 +11,8 @@ import io.gossip.keyed.MinorityWait;
 import io.gossip.keyed.Standing;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
+import io.gossip.member.MemberEventType;
+import io.gossip.member.MemberState;
 import io.gossip.member.PeerProblems;
 import io.gossip.member.Problem;
 import io.gossip.member.StateEntry;
@@ -66,6 +68,7 @@ public final class RaftHost implements Host, NodeListener {
   private final MemberPlaces places = new MemberPlaces();
   private final VoterOptions voterOptions = new VoterOptions();
   private final Map<String, Bytes> told = new HashMap<>();
+  private final Map<String, MemberState> memberStates = new HashMap<>();
   private @Nullable Consensus consensus;
   private @Nullable QuorumReporter reporter;
   private boolean started;
@@ -275,6 +278,11 @@ public final class RaftHost implements Host, NodeListener {
   public void changed(MemberEvent event) {
     wait.changed(now(), event);
     places.update(event.member());
+    if (event.type() == MemberEventType.REAP) {
+      memberStates.remove(event.member().name());
+    } else {
+      memberStates.put(event.member().name(), event.member().state());
+    }
     pending.changed(event);
     nodesChanged();
   }
@@ -417,6 +425,11 @@ public final class RaftHost implements Host, NodeListener {
   @Override
   public Place place(String node) {
     return places.of(member(node));
+  }
+
+  @Override
+  public Optional<MemberState> memberState(String node) {
+    return Optional.ofNullable(memberStates.get(member(node)));
   }
 
   @Override
