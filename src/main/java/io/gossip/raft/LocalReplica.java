@@ -155,10 +155,10 @@ final class LocalReplica implements CallerContext {
   }
 
   private void granted(DataStateMachine.Waiting lock) {
-    if (leads()) {
-      outbox.send(
-          nodeTracker.nodeOf(lock.owner().node()),
-          new ControlMessage.Granted(lock.owner().number(), lock.fence()));
+    Replica leader = replica;
+    if (leader != null && leader.leads()) {
+      var grant = new ControlMessage.Granted(lock.owner().number(), lock.fence());
+      leader.respond(() -> outbox.send(nodeTracker.nodeOf(lock.owner().node()), grant));
     }
   }
 

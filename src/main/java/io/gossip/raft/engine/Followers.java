@@ -104,6 +104,11 @@ public final class Followers {
         : OptionalLong.of(Math.max(0, index - follower.matchIndex));
   }
 
+  /** Whether the replica has acknowledged the entries up to the index in this term. */
+  boolean has(Endpoint member, long index) {
+    return of(member).matchIndex >= index;
+  }
+
   /** Whether the replica is making progress but has not reached the index yet. */
   boolean approaching(RaftEndpoint member, long index) {
     return of(member).matchIndex < index && of(member).progressedAt > host.now() - STALLED_MILLIS;

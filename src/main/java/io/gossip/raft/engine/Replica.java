@@ -59,6 +59,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link ReplicaData} applies the log, and {@link LogTail} knows what is not applied yet.
  *   <li>{@link IncomingSnapshot} builds the data of a snapshot from the leader.
  *   <li>{@link Writes} and {@link Reads} serve calls on the leader.
+ *   <li>{@link SecondCopy} delays the responses of a sole voter without a disk.
  *   <li>{@link Snapshots} bounds the log, and {@link Followers} adapts what the leader sends.
  *   <li>{@link Elections} and {@link RaftClock} time the elections.
  *   <li>{@link Turns} runs MicroRaft's tasks.
@@ -97,6 +98,7 @@ public final class Replica {
   private final Writes writes;
   private final Reads reads;
   private final Followers followers;
+  private final SecondCopy secondCopy;
   private int followersTerm;
   private boolean diverged;
 
@@ -130,6 +132,7 @@ public final class Replica {
     this.data = new ReplicaData(start, host, tail, log, granted, changed);
     tail.onAppend(data::appending);
     this.followers = new Followers(host, outbox, raftClock::roundMillis);
+    this.secondCopy = new SecondCopy(host, this::followers, this::learnersOfSoleCopy);
     RaftNode.RaftNodeBuilder builder = RaftNode.newBuilder().setGroupId(group);
     if (start.log != null) {
       builder.setRestoredState(start.log.toRaftState());
@@ -315,6 +318,7 @@ public final class Replica {
       raft.handle(message);
     } else if (followers().admits(message, lastIndex())) {
       raft.handle(followers().received(message));
+      secondCopy.heard((Endpoint) message.getSender());
     }
   }
 
@@ -377,6 +381,16 @@ public final class Replica {
     return raft.getEffectiveMembers().getVotingMembers().size() == 1;
   }
 
+  /** The learners, if a commit means only that an entry is in this process's memory. */
+  private List<Endpoint> learnersOfSoleCopy() {
+    return store == null && soleVoter() && leads() ? effectiveView().learners() : List.of();
+  }
+
+  /** Sends a response once the data that it may reveal can outlast this process. */
+  public void respond(Runnable send) {
+    secondCopy.respond(data.appliedIndex(), send);
+  }
+
   private CompletableFuture<Object> replicate(Operation entry) {
     return raft.replicate(new RetainedLog.Payload(entry.at(time()))).thenApply(Ordered::getResult);
   }
@@ -429,6 +443,7 @@ public final class Replica {
   public @Nullable DataCopy end() {
     ignore(raft.terminate());
     data.end();
+    secondCopy.end();
     if (store != null) {
       store.close();
     }

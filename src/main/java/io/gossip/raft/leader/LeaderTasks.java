@@ -136,7 +136,7 @@ public final class LeaderTasks {
         (outcome, problem) -> {
           // Without a response the caller backs off and retries under the same number.
           if (problem == null) {
-            outbox.respond(from, caller, outcome);
+            leader.respond(() -> outbox.respond(from, caller, outcome));
           }
         });
   }
