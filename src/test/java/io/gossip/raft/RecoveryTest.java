@@ -85,6 +85,8 @@ class RecoveryTest {
     assertFalse(added.consensus.ready());
     nodes.subList(0, 2).forEach(cluster.network::forceLeave);
     assertEquals(10, cluster.size(added));
+    // The answer to the node's own probe, which ends the problem, can arrive just after this one.
+    cluster.network.run(cluster.network.minDelay + cluster.network.delay);
     assertNull(added.consensus.status().problem());
   }
 
