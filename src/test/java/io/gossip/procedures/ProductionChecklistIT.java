@@ -144,6 +144,7 @@ class ProductionChecklistIT {
                 "kill -9 $!; " + two,
                 restart + all,
                 stop,
+                "export GOSSIP_SHARED_DATA=off", // The class path of the tests has MicroRaft.
                 start.replace("-instances", "-cluster -instances") + all,
                 "as_owner 127.0.0.1 cluster > cluster.json",
                 "as_owner 127.0.0.1 film > film.json",
