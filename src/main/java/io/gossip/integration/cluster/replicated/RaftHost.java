@@ -49,9 +49,6 @@ public final class RaftHost implements Host, NodeListener {
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
   private static final String KEY = VertxNode.VOTERS_KEY;
 
-  /** Whether the optional dependency is there, in the supported version. */
-  public static final boolean ENGINE = EngineVersion.remedy() == null;
-
   /** How long a node waits for the previous user of its directory to be declared failed. */
   private static final long TAKEOVER_MILLIS = 15_000;
 
@@ -121,10 +118,8 @@ public final class RaftHost implements Host, NodeListener {
     started = true;
     peer.onLinkMessage(this::received);
     peer.onLinkLost(this::linkLost);
-    if (ENGINE) {
-      reporter = new QuorumReporter(peer, this);
-      reporter.start();
-    }
+    reporter = new QuorumReporter(peer, this);
+    reporter.start();
     if (directory != null && directory.storage().contents().hasGroup()) {
       consensus();
     }
@@ -356,10 +351,6 @@ public final class RaftHost implements Host, NodeListener {
 
   private void received(String member, Bytes part) {
     if ((leaving && consensus == null) || conflict != null) {
-      return;
-    }
-    if (!ENGINE) {
-      send(member, Consensus.unable(self));
       return;
     }
     try {
