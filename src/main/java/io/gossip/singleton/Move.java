@@ -45,7 +45,7 @@ public record Move(long at, String from, @Nullable String to, Reason reason) {
         case UNCONFIRMED ->
             "shared data no longer confirmed that "
                 + member
-                + " may run it (a lost quorum, a network partition or a pause)";
+                + " may run it (the quorum or database was unreachable, or the member was paused)";
       };
     }
   }

@@ -55,7 +55,8 @@ class SingletonStopsTest {
 
   @Test
   void aLostQuorum() {
-    String reason = " may run it (a lost quorum, a network partition or a pause)";
+    String reason =
+        " may run it (the quorum or database was unreachable, or the member was paused)";
     String log =
         Logged.during(
             () -> {
