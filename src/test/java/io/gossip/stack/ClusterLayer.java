@@ -7,6 +7,7 @@ import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.data.DataNode;
 import io.gossip.integration.cluster.data.DataOnlyNode;
+import io.gossip.integration.cluster.data.DataOptions;
 import io.gossip.integration.cluster.data.DataRequests;
 import io.gossip.integration.cluster.eventbus.ClusterNodes;
 import io.gossip.integration.cluster.replicated.DataDirectory;
@@ -40,6 +41,7 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   private static final int MAX_COMPUTE_MILLIS = 100;
   private static final long DISK_BYTES = 10L << 30;
   private static final int EVENT_BUS_PORT = 15_701;
+  private static final String DIRECTORY = "raft";
 
   final GossipClusterOptions options;
   final RaftHost raft;
@@ -79,18 +81,21 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
     Machine machine = process.machine;
     options =
         new GossipClusterOptions()
+            .setExpectNodes(machine.foreign ? 1 : cluster.setup.expectNodes())
             .setMaxDataBytes(DataAccidents.MAX_DATA_BYTES)
             .setMaxQueuedBytes(MAX_BYTES);
     if (!machine.foreign) {
       options
-          .setExpectNodes(cluster.setup.expectNodes())
           .setVoters(cluster.voters)
           .setClient(!cluster.holdsData(machine))
           .setDataId(cluster.dataId);
     }
-    if (cluster.setup.entry() != Setup.Entry.MANAGER && cluster.setup.raft()) {
-      options.setSharedData(machine.usesDisk() ? "disk" : "memory");
+    if (machine.usesDisk()) {
+      options.setSharedData("disk").setDataDirectory(DIRECTORY);
+    } else if (cluster.setup.raft()) {
+      options.setSharedData("memory");
     }
+    DataOptions.checkForManager(options, !cluster.setup.raft());
     wait = new MinorityWait(options.getTakeoverDelayMillis(), process::seedSearch);
     Agreement database = cluster.setup.raft() ? null : cluster.database.connect(process);
     data = new DataNode(options, this, nodes, process.monitoring, Promise::promise, database);
@@ -102,7 +107,7 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
       disk.attach(this);
       raft.use(
           new DataDirectory(
-              Path.of("raft"),
+              Path.of(DIRECTORY),
               Storage.read(disk),
               Histogram.ofLatencies(),
               () -> Future.succeededFuture(new DiskSpace(DISK_BYTES / 2, DISK_BYTES)),

@@ -74,7 +74,7 @@ class ScenarioTest {
     }
   }
 
-  /** Without {@code expectNodes}, any node may create a group. Changes arrive up to 1 s late. */
+  /** With {@code expectNodes} 1, any node may create a group. Changes arrive up to 1 s late. */
   private static Cluster startWithDefaultOptions(Backend backend, int servers, long seed) {
     Setup setup =
         new Setup(

@@ -183,7 +183,7 @@ record Setup(
     return backend == Backend.DISK;
   }
 
-  /** Managers keep a majority, as existing deployments do, or the default. */
+  /** Managers get less than the manual advises, so that accidents can create separate groups. */
   int expectNodes() {
     if (entry != Entry.MANAGER) {
       return servers;
