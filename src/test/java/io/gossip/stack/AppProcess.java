@@ -1,5 +1,6 @@
 package io.gossip.stack;
 
+import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.bus.internal.Monitoring.Scope;
 import io.gossip.bus.internal.ServiceStats;
@@ -22,6 +23,7 @@ import io.gossip.sim.SimPeer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -38,6 +40,9 @@ final class AppProcess implements Scheduler, Shutdown.Services {
   final GossipLayer gossip;
   final Monitoring monitoring = new Monitoring(this::monotonicTime);
   final MemberReport report;
+
+  /** The conflicts and discards that its member has published. */
+  final List<SharedDataEvent> dataEvents = new ArrayList<>();
 
   /** Null without shared data. */
   final ClusterLayer node;
@@ -72,7 +77,8 @@ final class AppProcess implements Scheduler, Shutdown.Services {
     this.search = monitoring.beginSeedSearch();
     this.gossip = new GossipLayer(this);
     this.report =
-        new MemberReport(monitoring, gossip::now, gossip::setOrDelete, recovery -> {}, event -> {});
+        new MemberReport(
+            monitoring, gossip::now, gossip::setOrDelete, recovery -> {}, dataEvents::add);
     this.node = cluster.setup.clustered() ? new ClusterLayer(this) : null;
     gossip.listen(
         new NodeListener() {

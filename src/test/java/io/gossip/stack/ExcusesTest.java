@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.bus.SharedDataEvent;
 import io.gossip.stack.Setup.Backend;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -191,6 +192,25 @@ class ExcusesTest {
           cluster.time.run(millis + 30_000);
           assertEquals(excused, unprotectedSince(cluster, start).contains(process(cluster, 0)));
           assertEquals(List.of(), unprotectedSince(cluster, start + millis + 2_000));
+        });
+  }
+
+  /** In these setups, {@code expectNodes} is 1 with the manager, and 3 without it. */
+  @ParameterizedTest
+  @CsvSource({"MANAGER, 28000, false", "MANAGER, 29900, true", "START, 29900, false"})
+  void aCutThatEndsAfterTheLastAttemptToJoinExcusesAReportedSecondGroup(
+      Setup.Entry entry, long millis, boolean excused) {
+    play(
+        Setup.ofDefaults(Backend.MEMORY, 3, true).through(entry),
+        (accidents, cluster) -> {
+          new StartAccidents(accidents).lateNetwork(cluster.add(true), millis);
+          cluster.time.run(35_000);
+          assertEquals(excused, cluster.groups.separate());
+          for (AppProcess process : cluster.running()) {
+            assertEquals(
+                excused ? List.of(SharedDataEvent.DISCARDED) : List.of(),
+                process.dataEvents.stream().map(SharedDataEvent::type).toList());
+          }
         });
   }
 

@@ -124,7 +124,8 @@ final class Groups {
     return process.node.startedEmpty && process.startedAt >= settledAt;
   }
 
-  private void checkNewcomers() {
+  /** Called while the nodes without data may be unable to find those with data. */
+  void checkNewcomers() {
     if (cluster.holders().stream()
             .filter(each -> newcomer(each) && !cluster.reach.seeking(each))
             .count()

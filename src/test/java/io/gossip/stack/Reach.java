@@ -189,8 +189,15 @@ final class Reach {
         || running.stream().anyMatch(other -> other.paused() || !linked(process, other))) {
       history.seeking = false;
     }
-    history.seeking &= now + CHECK_MILLIS - process.startedAt < Faults.SHORT_CUT_MILLIS;
-    if (history.seeking && history.hiddenAt == now && !process.machine.resolver.failing(now)) {
+    if (history.seeking && now + CHECK_MILLIS - process.startedAt >= Faults.SHORT_CUT_MILLIS) {
+      history.seeking = false;
+      // Even if the fault has just ended, its next attempt to join may come too late.
+      if (cluster.setup.raft()) {
+        cluster.groups.checkNewcomers();
+      }
+    } else if (history.seeking
+        && history.hiddenAt == now
+        && !process.machine.resolver.failing(now)) {
       checkIdle(process);
     } else if (!history.seeking && now > process.startedAt && cluster.setup.raft()) {
       cluster.groups.mayCreate();
