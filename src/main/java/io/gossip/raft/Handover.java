@@ -78,6 +78,10 @@ final class Handover {
   private void poll(long startedAt, long limitMillis) {
     long elapsed = host.now() - startedAt;
     GroupView view = local.effectiveView();
+    if (view != null && !settings.client() && host.now() >= notifyAt) {
+      // The second half of the limit is reserved for shrinking the group instead.
+      announceLeave(view, elapsed < limitMillis / 2);
+    }
     GroupFacts known = observer.facts();
     boolean lastNode = nodeTracker.allLeaving() && (!nodeJoining() || elapsed >= limitMillis / 2);
     boolean stranded =
@@ -98,18 +102,25 @@ final class Handover {
     } else if (elapsed >= limitMillis) {
       giveUp("it did not finish within " + limitMillis + " ms (option handoverMillis)");
     } else {
-      if (host.now() >= notifyAt) {
-        notifyAt = host.now() + NOTIFY_MILLIS;
-        // The second half of the limit is reserved for shrinking the group instead.
-        var leaving = new ControlMessage.Leaving(elapsed < limitMillis / 2);
-        Stream.concat(
-                view.memberNodes().stream(), nodeTracker.candidates().stream().limit(CANDIDATES))
-            .distinct()
-            .filter(host.nodes()::contains)
-            .forEach(node -> outbox.send(node, leaving));
-      }
       host.after(POLL_MILLIS, () -> poll(startedAt, limitMillis));
     }
+  }
+
+  /**
+   * Tells the group and the other closing nodes, even if this node has nothing to hand over. They
+   * would otherwise wait for it as a successor if the gossip about its leave is lost.
+   */
+  private void announceLeave(GroupView view, boolean canWait) {
+    notifyAt = host.now() + NOTIFY_MILLIS;
+    var leaving = new ControlMessage.Leaving(canWait);
+    Stream.of(
+            view.memberNodes().stream(),
+            nodeTracker.candidates().stream().limit(CANDIDATES),
+            host.nodes().stream().filter(nodeTracker::leaving))
+        .flatMap(each -> each)
+        .distinct()
+        .filter(host.nodes()::contains)
+        .forEach(node -> outbox.send(node, leaving));
   }
 
   /**

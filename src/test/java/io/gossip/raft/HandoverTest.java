@@ -75,6 +75,16 @@ class HandoverTest {
   }
 
   @Test
+  void closingVotersDoNotWaitForAClosedNodeThatTheyStillList() {
+    List<Node> nodes = cluster.settled(4, 10);
+    List<Node> voters = nodes.subList(0, 3);
+    Node gone = nodes.get(3);
+    voters.forEach(voter -> voter.lateNews = List.of(gone.self()));
+    cluster.leave(List.of(gone));
+    assertTrue(cluster.leave(voters) < 500);
+  }
+
+  @Test
   void closingWithoutAQuorumDoesNotWait() {
     List<Node> nodes = cluster.settled(4, 10);
     nodes.subList(1, 3).forEach(network::kill);
