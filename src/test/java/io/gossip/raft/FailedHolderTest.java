@@ -22,7 +22,7 @@ class FailedHolderTest {
 
   @Test
   void aHolderThatStillRunsLosesTheLockOnlyAfterItsLastLease() {
-    renew();
+    renew(holder, lock);
     network.run(5_500);
 
     declareFailed();
@@ -73,6 +73,32 @@ class FailedHolderTest {
   }
 
   @Test
+  void aHolderThatTheLeaderHasNeverListedLosesTheLockOnlyAfterItsLastLease() {
+    Node unlisted = startUnlisted();
+    Held own = cluster.await(unlisted.consensus.lock("own", 1_000));
+    CompletableFuture<Held> waiter = holder.consensus.lock("own", 60_000);
+
+    renew(unlisted, own);
+
+    cluster.await(waiter);
+    assertThat(network.now() - confirmedAt).isBetween(3_000L, 3_300L);
+  }
+
+  @Test
+  void aNodeThatStaysUnlistedGetsNoLockUntilItIsListed() {
+    Node unlisted = startUnlisted();
+    cluster.ask(unlisted, SimulatedCluster.INCREMENT);
+    network.run(6_000);
+
+    CompletableFuture<Held> own = unlisted.consensus.lock("own", 60_000);
+    assertThat(network.runUntil(10_000, own::isDone)).isFalse();
+
+    leader.unheardOf = List.of();
+    leader.consensus.nodesChanged();
+    assertThat(cluster.await(unlisted.consensus.holds(cluster.await(own), 1_000))).isTrue();
+  }
+
+  @Test
   void aHolderWithoutALeaseLosesTheLockAtOnce() {
     network.run(3_000);
 
@@ -93,13 +119,17 @@ class FailedHolderTest {
     leader.consensus.nodesChanged();
   }
 
-  private void renew() {
+  private Node startUnlisted() {
+    leader.unheardOf = List.of("new@1");
+    return network.start("new");
+  }
+
+  private void renew(Node node, Held own) {
     long asked = network.now();
     ignore(
-        holder
-            .consensus
-            .holds(lock, 1_000)
+        node.consensus
+            .holds(own, 1_000)
             .thenAccept(held -> confirmedAt = held ? asked : confirmedAt));
-    network.after(1_000, this::renew);
+    network.after(1_000, () -> renew(node, own));
   }
 }

@@ -84,7 +84,7 @@ public final class LeaderTasks {
     this.nodeTracker = nodeTracker;
     this.changed = changed;
     this.clocks = new ClockSurvey(host, outbox);
-    this.leases = new LockLeases(host);
+    this.leases = new LockLeases(host, nodeTracker);
   }
 
   /** Forgets what belonged to this node's previous replica. */

@@ -77,6 +77,11 @@ public final class NodeTracker {
     return runs.vanished(run) || runs.absentFor(run, UNSEEN_MILLIS);
   }
 
+  /** Whether a process counts as gone without a sign that it has crashed or left. */
+  boolean callerMayStillRun(String run) {
+    return host.timedOut(run) || (callerGone(run) && !runs.vanished(run));
+  }
+
   /** Whether the calls of a process have arrived before the news that it has joined. */
   public boolean callerJoining(String run) {
     return !runs.present(run) && !callerGone(run);
