@@ -4,6 +4,7 @@ import static io.gossip.raft.SimulatedCluster.INCREMENT;
 import static io.gossip.raft.SimulatedCluster.onKey;
 import static io.gossip.raft.SimulatedCluster.put;
 import static io.gossip.raft.model.Later.ignore;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -53,6 +54,25 @@ class RecoveryTest {
     cluster.network.run(5_000);
     assertTrue(cluster.await(survivor.consensus.holds(kept, 1_000)));
     assertEquals(3, survivor.consensus.status().group().voters().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void automaticRecoveryWaitsForTheLeaseOfALostGrant(boolean crashes) {
+    Node voter = cluster.settled(1, 0).get(0);
+    Node client = cluster.startClient();
+    Held held = lock(client, "l");
+    long asked = cluster.network.now();
+    assertTrue(cluster.await(client.consensus.holds(held, 1_000)));
+
+    if (crashes) {
+      cluster.network.kill(voter);
+    } else {
+      cluster.leave(List.of(voter));
+    }
+    lock(cluster.network.start(voter.id.replace("@1", "")), "l");
+
+    assertThat(cluster.network.now() - asked).isBetween(3_000L, 4_000L);
   }
 
   @Test

@@ -81,9 +81,12 @@ public final class Quorum {
     return missingFor(settings.restartMillis());
   }
 
-  /** Whether no missing voter, and no node that vanished with them, can ever return. */
+  /**
+   * Whether no missing voter, and no node that vanished with them, can ever return, and the leases
+   * that they have confirmed have expired. A recovery may lose the grants of these leases.
+   */
   public boolean ended(GroupView view) {
-    return missingFor(0) && awaited(view).isEmpty();
+    return missingFor(LockLeases.LEASE_MILLIS) && awaited(view).isEmpty();
   }
 
   /** Whether a missing voter has closed in order, and so has probably found a successor. */
