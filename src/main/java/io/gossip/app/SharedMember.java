@@ -6,6 +6,7 @@ import io.gossip.composition.Composition;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.integration.cluster.data.DataVerticle;
+import io.gossip.member.SomeNames;
 import io.gossip.node.GossipVerticle;
 import io.gossip.web.GossipDashboard;
 import io.vertx.core.Context;
@@ -15,7 +16,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.SharedData;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -195,14 +195,12 @@ final class SharedMember {
 
   private void warnOfRunningVerticle() {
     List<String> held = locks.names();
-    String listed = held.stream().limit(MAX_LISTED_LOCKS).collect(Collectors.joining(", "));
-    int unlisted = held.size() - MAX_LISTED_LOCKS;
     LOG.warn(
-        "Leaving the cluster although a verticle has not stopped within {} s{}{}",
+        "Leaving the cluster although a verticle has not stopped within {} s{}",
         MAX_USERS_WAIT_SECONDS,
         held.isEmpty()
             ? ""
-            : ". Other members can now take the locks that it may still use: " + listed,
-        unlisted > 0 ? " and " + unlisted + " more" : "");
+            : ". Other members can now take the locks that it may still use: "
+                + SomeNames.of(held, MAX_LISTED_LOCKS));
   }
 }
