@@ -111,7 +111,8 @@ final class FalseFindingOracle {
 
   private boolean mayCatchUp(AppProcess process) {
     return !steady(process)
-        || isolatedByOthersFaults(process, CATCH_UP_MILLIS)
+        || (isolatedByOthersFaults(process, CATCH_UP_MILLIS)
+            && cluster.faults.recently(CATCH_UP_MILLIS, fault -> fault.kind == Kind.CUT))
         || outnumberedByCutsAndKills(process)
         || cluster.faults.recently(
             AFTERMATH_MILLIS,
@@ -122,12 +123,9 @@ final class FalseFindingOracle {
                     : fault.kind.separates());
   }
 
-  /** One partner behind a cut and another one paused can leave a healthy member alone. */
+  /** Faults of several partners, such as cuts and pauses, can leave a healthy member alone. */
   private boolean isolatedByOthersFaults(AppProcess process, long millis) {
-    List<Fault> faults =
-        cluster.faults.recent(millis).stream().filter(each -> each.kind.separates()).toList();
-    return faults.size() > 1
-        && faults.stream().anyMatch(each -> each.kind == Kind.CUT)
+    return cluster.faults.recent(millis).stream().filter(each -> each.kind.separates()).count() > 1
         && cluster.carts.oracle.sides.cutOff(process, process.now() - millis, process.now());
   }
 

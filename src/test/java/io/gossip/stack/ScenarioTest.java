@@ -186,6 +186,12 @@ class ScenarioTest {
     assertEquals(List.of(), StackRun.of(860_762).play().journal.failures());
   }
 
+  /** With one voter paused and another stalling, the leader's writes succeed but its reads wait. */
+  @Test
+  void aLeaderWhoseOtherVotersStallMayReportALostQuorum() {
+    assertEquals(List.of(), StackRun.withoutManager(961_193).play().journal.failures());
+  }
+
   /** The name then lists only the new node, which cannot know of the stopped one. */
   @Test
   void aLateLookupExcusesASecondGroupIfTheOnlyDataIsStopped() {
