@@ -186,20 +186,25 @@ public final class QuorumReports {
   }
 
   /**
-   * Whether most voters respond and report no loss. One node's broken link would otherwise tell
-   * every operator to run a recovery, which can lose writes.
+   * Whether the quorum works despite a report. One node's broken link would otherwise tell every
+   * operator to run a recovery, which can lose writes.
    */
   private boolean contradicted(QuorumLoss loss) {
+    // A member that is cut off cannot withdraw its report after a repair or a recovery.
+    boolean outdated = !loss.reportedBy().equals(present.self()) && writesSucceed();
+    // In a conflict, the same members may serve other data.
+    return (outdated || mostVotersWork(loss)) && conflict().isEmpty();
+  }
+
+  /** Whether most voters respond and report no loss. */
+  private boolean mostVotersWork(QuorumLoss loss) {
     // A node that knows no group names no voters.
     List<String> voters =
         loss.voters().isEmpty()
             ? announcers.stream().filter(present::contains).toList()
             : loss.voters();
-    // A member that is cut off cannot withdraw its report when the voters work again. Until it is
-    // suspected, only a successful write shows that they do.
     String reporter = loss.reportedBy();
-    boolean current =
-        reporter.equals(present.self()) || (catchUp.responds(reporter) && !writesSucceed());
+    boolean current = reporter.equals(present.self()) || catchUp.responds(reporter);
     List<String> idle = current ? loss.idle() : List.of();
     long working =
         voters.stream()
@@ -208,8 +213,7 @@ public final class QuorumReports {
             .filter(voter -> !voter.equals(reporter) && !losses.containsKey(voter))
             .filter(voter -> !idle.contains(voter))
             .count();
-    // In a conflict, the same members may serve other data.
-    return 2 * working > voters.size() && conflict().isEmpty();
+    return 2 * working > voters.size();
   }
 
   private boolean writesSucceed() {

@@ -111,16 +111,27 @@ class QuorumStatusReportsTest {
 
   @Test
   void aRecentWriteOfThisMemberContradictsAReportOfIdleVoters() {
-    List<String> voters = reportTheOtherVotersAsIdle();
+    reportTheOtherVotersAsIdle();
     monitoring.calls().series(CallKind.WRITE, "").succeeded(0, 0);
     now.set(2_999);
     assertEquals(QuorumStatus.AVAILABLE, reports.status());
 
     now.set(3_000);
     assertEquals(QuorumStatus.LOST, reports.status());
+  }
 
-    monitoring.calls().series(CallKind.WRITE, "").succeeded(3_000, 3_000);
-    write("c", QuorumLoss.KEY, new QuorumLoss("c", voters, List.of(), "lost").toJson().encode());
+  @Test
+  void aRecentWriteContradictsTheVotersOfAReplacedGroupButNotThisMember() {
+    see("a", MemberState.ALIVE, true);
+    see("b", MemberState.ALIVE, false);
+    write("a", VertxNode.VOTERS_KEY, "{}");
+    lose("b");
+    assertEquals(QuorumStatus.LOST, reports.status());
+
+    monitoring.calls().series(CallKind.WRITE, "").succeeded(0, 0);
+    assertEquals(QuorumStatus.AVAILABLE, reports.status());
+
+    lose("a");
     assertEquals(QuorumStatus.LOST, reports.status());
   }
 
