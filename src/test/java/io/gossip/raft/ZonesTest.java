@@ -227,6 +227,25 @@ class ZonesTest {
   }
 
   @Test
+  void aVoterThatLeavesWhileTheStandbyMovesGetsASuccessorInItsZone() {
+    create(1, 3, false);
+    grow("abcc");
+    Node leaving = in("c").get(0);
+    cluster.awaitReady(List.of(start('a')));
+    Node newest = start('b');
+    network.run(500);
+    newest.consensus.ready();
+    assertTrue(network.runUntil(1_000, () -> view().learners().size() == 2));
+
+    List<String> seen = new ArrayList<>();
+    cluster.await(network.leave(leaving, SimulatedCluster.HANDOVER_MILLIS, () -> note(seen)));
+    seen.addAll(watch(500));
+
+    assertEquals(List.of(), seen.stream().filter(each -> !each.matches("a+b+c+")).toList());
+    cluster.assertIntact(ENTRIES);
+  }
+
+  @Test
   void aChangedTagMovesASeat() {
     create(1, 3, true);
     grow("aabb");

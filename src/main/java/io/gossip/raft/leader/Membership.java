@@ -229,11 +229,9 @@ public record Membership(
       return Optional.empty();
     }
     List<String> silent = nodes(learners, Member::silent);
-    return placement
-        .best(
-            nonVoters().stream().filter(node -> !silent.contains(node)).toList(),
-            nodes(voters, Member::seated))
-        .filter(node -> member(node) || learners.size() < MAX_LEARNERS);
+    return placement.best(
+        nonVoters().stream().filter(node -> !silent.contains(node)).toList(),
+        nodes(voters, Member::seated));
   }
 
   /** A change of leader restarts snapshot transfers, so it happens before or after them. */
@@ -247,10 +245,14 @@ public record Membership(
   }
 
   private Optional<Step> add() {
+    Optional<String> successor = successor().filter(node -> !member(node));
+    if (successor.isPresent()) {
+      return learners.size() < MAX_LEARNERS ? successor.map(Membership::adding) : makeRoom();
+    }
     // A sole voter gets a learner, so that a second copy exists.
     int members = Math.max(target(), Math.min(2, staying.size()));
     if (count(Member::seated) + learners.size() >= members || learners.size() >= MAX_LEARNERS) {
-      return successor().filter(node -> !member(node)).map(Membership::adding);
+      return Optional.empty();
     }
     List<String> group =
         Stream.concat(voters.stream().filter(Member::seated), learners.stream())
@@ -259,6 +261,13 @@ public record Membership(
     return placement
         .best(staying.stream().filter(node -> !member(node)).toList(), group)
         .map(Membership::adding);
+  }
+
+  /** Removes a silent learner, or else one that is not the standby once both have caught up. */
+  private Optional<Step> makeRoom() {
+    boolean caughtUp = learners.stream().allMatch(Member::healthy);
+    return first(Action.REMOVE, learners, Member::silent)
+        .or(() -> first(Action.REMOVE, learners, each -> caughtUp && !each.node().equals(standby)));
   }
 
   private static Step adding(String node) {
