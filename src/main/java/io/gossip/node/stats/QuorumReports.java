@@ -294,8 +294,13 @@ public final class QuorumReports {
       stats.getJsonObject("gauges").put("voting.quorum", 1).put(SharedDataConflict.GAUGE, 0);
     }
     conflict().ifPresent(conflict -> conflict.addTo(stats));
-    // The section of a node has its own loss before that is published.
-    List<QuorumLoss> reported = losses((JsonObject) stats.remove(QuorumLoss.FIELD));
+    // The section of a node shows the start and the end of its own loss before they are published.
+    JsonObject own = (JsonObject) stats.remove(QuorumLoss.FIELD);
+    boolean works = own == null && stats.containsKey("voting");
+    List<QuorumLoss> reported =
+        losses(own).stream()
+            .filter(loss -> !(works && loss.reportedBy().equals(present.self())))
+            .toList();
     reported.stream()
         .filter(loss -> !contradicted(loss))
         .findFirst()

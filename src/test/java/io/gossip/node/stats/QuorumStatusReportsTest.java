@@ -74,6 +74,16 @@ class QuorumStatusReportsTest {
   }
 
   @Test
+  void theStatisticsOfANodeShowTheEndOfItsLossBeforeItsWithdrawal() {
+    see("a", MemberState.ALIVE, true);
+    lose("a");
+    assertEquals(0, stats().getJsonObject("gauges").getInteger("voting.quorum"));
+
+    JsonObject ofNode = reports.addTo(emptyStats().put("voting", new JsonObject()), all -> all);
+    assertEquals(1, ofNode.getJsonObject("gauges").getInteger("voting.quorum"));
+  }
+
+  @Test
   void aLossThatMostVotersContradictIsTheProblemOfOneNode() {
     List<String> voters = List.of("b", "c", "d");
     for (String voter : voters) {
