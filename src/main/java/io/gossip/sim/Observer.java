@@ -19,6 +19,9 @@ public interface Observer {
   /** A peer suspects a partition, or sees one healed. */
   default void partitioned(long now, SimPeer peer, PartitionNews news) {}
 
+  /** A peer's leave has ended, so that its process may stop. */
+  default void leaveEnded(SimPeer peer) {}
+
   /** A peer has sent a datagram, which may be lost. */
   default void sent(long now, SimPeer peer, MemberAddress to, List<Encoded> parts) {}
 

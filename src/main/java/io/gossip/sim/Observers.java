@@ -28,6 +28,11 @@ final class Observers implements Observer {
   }
 
   @Override
+  public void leaveEnded(SimPeer peer) {
+    all.forEach(observer -> observer.leaveEnded(peer));
+  }
+
+  @Override
   public void sent(long now, SimPeer peer, MemberAddress to, List<Encoded> parts) {
     all.forEach(observer -> observer.sent(now, peer, to, parts));
   }

@@ -171,6 +171,7 @@ final class SimEffects implements PeerEffects {
   @Override
   public void leaveEnded() {
     simulation.noted(peer, "left");
+    simulation.observers().leaveEnded(peer);
   }
 
   @Override
