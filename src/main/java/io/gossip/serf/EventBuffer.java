@@ -1,6 +1,7 @@
 package io.gossip.serf;
 
 import io.gossip.member.Bytes;
+import io.gossip.message.serf.EventId;
 import io.gossip.message.serf.SerfPushPull.Event;
 import io.gossip.protocol.Hash64;
 import java.util.ArrayDeque;
@@ -8,6 +9,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,7 @@ final class EventBuffer {
   private static final int MAX_BYTES = 16 << 20;
 
   /** The estimated heap usage of an event, besides its name and payload. */
-  private static final int EVENT_OVERHEAD = 160;
+  private static final int EVENT_OVERHEAD = 200;
 
   private static final long HISTORY_MILLIS = 20_000;
 
@@ -40,17 +42,30 @@ final class EventBuffer {
   /** The precision with which the buffer knows when the clock reached a time. */
   private static final long STEP_MILLIS = 250;
 
-  /** Identifies an event. Serf treats events with the same time, name and payload as one. */
-  record Key(long time, long hash) implements Comparable<Key> {
+  /**
+   * Identifies an event. Serf treats events with the same time, name and payload as one.
+   *
+   * @param hash covers the time, the name and the payload
+   * @param sender tells equal events apart; 0 for an event without an ID
+   */
+  record Key(long time, long hash, long sender) implements Comparable<Key> {
     private static final Comparator<Key> ORDER =
-        Comparator.comparingLong(Key::time).thenComparingLong(Key::hash);
+        Comparator.comparingLong(Key::time)
+            .thenComparingLong(Key::hash)
+            .thenComparing(Key::sender, Long::compareUnsigned);
 
-    static Key of(long time, String name, Bytes payload) {
-      return new Key(time, new Hash64().add(time).add(name).add(payload).value());
+    static Key of(long time, String name, Bytes payload, EventId id) {
+      long hash = new Hash64().add(time).add(name).add(payload).value();
+      return new Key(time, hash, SenderNumbers.sender(id));
     }
 
     static Key firstOf(long time) {
-      return new Key(time, Long.MIN_VALUE);
+      return new Key(time, Long.MIN_VALUE, 0);
+    }
+
+    /** The key of a copy without an ID, which precedes those of all equal events. */
+    Key anonymous() {
+      return new Key(time, hash, 0);
     }
 
     @Override
@@ -61,7 +76,8 @@ final class EventBuffer {
 
   /** An event, and what this peer knows of it. */
   static final class Entry {
-    final Key key;
+    Key key;
+    EventId id;
     final String name;
     final Bytes payload;
 
@@ -73,8 +89,9 @@ final class EventBuffer {
     /** Whether an agent held it when this peer joined. It may still be gossiped for a moment. */
     boolean beforeJoin;
 
-    private Entry(Key key, String name, Bytes payload) {
+    private Entry(Key key, EventId id, String name, Bytes payload) {
       this.key = key;
+      this.id = id;
       this.name = name;
       this.payload = payload;
     }
@@ -85,7 +102,7 @@ final class EventBuffer {
 
     Event withAge(long now) {
       long age = sentAt == Event.UNKNOWN_AGE ? Event.UNKNOWN_AGE : Math.max(0, now - sentAt);
-      return new Event(name, payload, age);
+      return new Event(name, payload, age, id);
     }
   }
 
@@ -116,7 +133,8 @@ final class EventBuffer {
       clockTime = time;
       for (Entry entry : between(before, windowStart())) {
         windowBytes -= entry.size();
-        digest -= entry.key.hash();
+        digest -= entry.key.hash() + entry.key.sender();
+        missed.outsideWindow(entry.key.time(), entry.id);
       }
     }
     while (!steps.isEmpty() && now - steps.getFirst().at() > HISTORY_MILLIS) {
@@ -141,35 +159,58 @@ final class EventBuffer {
       Entry entry = forgotten.next();
       forgotten.remove();
       bytes -= entry.size();
-      missed.forgotten(entry.key);
+      missed.forgotten(entry.key, entry.id);
     }
     missed.passed(floor);
   }
 
   /**
-   * Adds an event unless it is known. The buffer must have advanced past its time.
+   * Adds an event unless it is known. The buffer must have advanced past its time. A copy without
+   * an ID may be any equal event, so it matches each of them, and the first copy with an ID takes
+   * over its entry.
    *
    * @return {@code null} if it is below the floor, or the window is full
    */
-  @Nullable Entry add(long time, String name, Bytes payload) {
-    Key key = Key.of(time, name, payload);
+  @Nullable Entry add(long time, String name, Bytes payload, EventId id) {
+    Key key = Key.of(time, name, payload, id);
+    if (time < windowStart()) {
+      missed.outsideWindow(time, id);
+    }
     if (time < floor) {
       missed.late(key);
       return null;
     }
-    Entry known = events.get(key);
-    if (known != null) {
-      return known;
+    Map.Entry<Key, Entry> first = events.ceilingEntry(key.anonymous());
+    if (first != null && first.getKey().anonymous().equals(key.anonymous())) {
+      Entry known = id.missing() ? first.getValue() : events.get(key);
+      if (known != null) {
+        return known;
+      }
+      if (first.getValue().id.missing()) {
+        return identify(first.getValue(), key, id);
+      }
     }
-    Entry entry = new Entry(key, name, payload);
-    if (time >= windowStart()) {
+    return insert(new Entry(key, id, name, payload));
+  }
+
+  private Entry identify(Entry entry, Key key, EventId id) {
+    events.remove(entry.key);
+    entry.key = key;
+    entry.id = id;
+    events.put(key, entry);
+    digest += key.time() >= windowStart() ? key.sender() : 0;
+    return entry;
+  }
+
+  private @Nullable Entry insert(Entry entry) {
+    if (entry.key.time() >= windowStart()) {
       if (windowBytes + entry.size() > MAX_WINDOW_BYTES) {
         return null;
       }
       windowBytes += entry.size();
-      digest += key.hash();
+      digest += entry.key.hash() + entry.key.sender();
     }
-    events.put(key, entry);
+    events.put(entry.key, entry);
     bytes += entry.size();
     added += entry.size();
     while (bytes > MAX_BYTES) {

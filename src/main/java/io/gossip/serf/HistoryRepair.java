@@ -66,11 +66,17 @@ final class HistoryRepair {
   private Block summarize(long from, long until) {
     int count = 0;
     long hash = 0;
+    long senders = 0;
+    EventBuffer.Key previous = null;
     for (Entry entry : buffer.between(from, until)) {
-      count++;
-      hash += entry.key.hash();
+      if (!entry.key.anonymous().equals(previous)) {
+        count++;
+        hash += entry.key.hash();
+      }
+      previous = entry.key.anonymous();
+      senders += entry.key.sender();
     }
-    return new Block(count, hash);
+    return new Block(count, hash, senders);
   }
 
   /** Sends a peer the events of the blocks in which it lacks some. */
@@ -97,7 +103,9 @@ final class HistoryRepair {
     for (int i = 0; i < summary.blocks().size() && bytes < RESPONSE_BYTES; i++) {
       Block theirs = summary.blocks().get(i);
       Block own = summarize(summary.start(i), summary.start(i + 1));
-      if (own.count() >= theirs.count() && own.hash() != theirs.hash()) {
+      boolean otherSenders =
+          own.senders() != 0 && theirs.senders() != 0 && own.senders() != theirs.senders();
+      if (own.count() >= theirs.count() && (own.hash() != theirs.hash() || otherSenders)) {
         Collection<Entry> block = buffer.between(summary.start(i), summary.start(i + 1));
         lacking.addAll(block);
         bytes += block.stream().mapToLong(Entry::size).sum();

@@ -1,13 +1,15 @@
 package io.gossip.serf;
 
+import io.gossip.message.serf.EventId;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Counts the user events that the application never received: the Lamport times that fell below the
- * floor of the {@link EventBuffer} without an event, and the events that arrived after that.
- * Several events may share a time, so the count is a lower bound.
+ * Counts the user events that the application never received. It has two lower bounds, and reports
+ * the higher one. One is that of {@link SenderNumbers}. The other also covers events without an ID:
+ * the Lamport times that fell below the floor of the {@link EventBuffer} without an event, and the
+ * events that arrived after that.
  */
 final class MissedEvents {
   private static final int REMEMBERED = 4_096;
@@ -16,6 +18,7 @@ final class MissedEvents {
   private static final long REPORT_MILLIS = 600_000;
 
   private final LongSupplier now;
+  private final SenderNumbers senders = new SenderNumbers();
 
   /** The latest events below the floor, so that a late duplicate is not counted. */
   private final NavigableSet<EventBuffer.Key> forgotten = new TreeSet<>();
@@ -26,8 +29,13 @@ final class MissedEvents {
   /** The first time that has not been checked for a gap. */
   private long unchecked = 1;
 
+  private long floor;
   private long total;
-  private long recent;
+
+  // The two bounds of the loss that is being reported.
+  private long byTime;
+  private long bySender;
+
   private long lastAt;
 
   MissedEvents(LongSupplier now) {
@@ -38,34 +46,51 @@ final class MissedEvents {
   void beginAt(long time) {
     beginning = Math.max(beginning, time);
     unchecked = Math.max(unchecked, time);
+    senders.beginAt(time);
+  }
+
+  /** Records that an event exists before the window, whether or not this peer has it. */
+  void outsideWindow(long time, EventId id) {
+    senders.exists(time, id);
+    if (time < floor) {
+      add(0, senders.lostBelow(floor));
+    }
+  }
+
+  SenderNumbers senders() {
+    return senders;
   }
 
   /** Records an event that falls below the floor. Events must be passed in order. */
-  void forgotten(EventBuffer.Key event) {
-    passed(event.time());
+  void forgotten(EventBuffer.Key event, EventId id) {
+    add(gapBefore(event.time()), senders.received(event.time(), id));
     unchecked = Math.max(unchecked, event.time() + 1);
-    remember(event);
+    remember(event.anonymous());
   }
 
   /** Counts the gaps below the floor. */
-  void passed(long floor) {
-    if (floor > unchecked) {
-      add(floor - unchecked);
-      unchecked = floor;
-    }
+  void passed(long newFloor) {
+    floor = newFloor;
+    add(gapBefore(floor), senders.lostBelow(floor));
+  }
+
+  private long gapBefore(long time) {
+    long gap = Math.max(0, time - unchecked);
+    unchecked += gap;
+    return gap;
   }
 
   /** Counts an event that arrives below the floor, unless its time was counted as a gap. */
   void late(EventBuffer.Key event) {
-    if (event.time() < beginning || forgotten.contains(event)) {
+    if (event.time() < beginning || forgotten.contains(event.anonymous())) {
       return;
     }
     if (!forgotten
         .subSet(EventBuffer.Key.firstOf(event.time()), EventBuffer.Key.firstOf(event.time() + 1))
         .isEmpty()) {
-      add(1);
+      add(1, 0);
     }
-    remember(event);
+    remember(event.anonymous());
   }
 
   private void remember(EventBuffer.Key event) {
@@ -77,10 +102,16 @@ final class MissedEvents {
     }
   }
 
-  private void add(long count) {
-    recent = recent(now.getAsLong()) + count;
-    total += count;
-    lastAt = now.getAsLong();
+  private void add(long moreByTime, long moreBySender) {
+    if (moreByTime == 0 && moreBySender == 0) {
+      return;
+    }
+    long at = now.getAsLong();
+    long before = recent(at);
+    byTime = (before == 0 ? 0 : byTime) + moreByTime;
+    bySender = (before == 0 ? 0 : bySender) + moreBySender;
+    lastAt = at;
+    total += recent(at) - before;
   }
 
   long total() {
@@ -89,7 +120,7 @@ final class MissedEvents {
 
   /** The count of the loss that is being reported, or 0. */
   long recent(long at) {
-    return at - lastAt < REPORT_MILLIS ? recent : 0;
+    return at - lastAt < REPORT_MILLIS ? Math.max(byTime, bySender) : 0;
   }
 
   void clockSet(long by) {

@@ -75,7 +75,8 @@ final class StateExchange {
             clocks.events().time(),
             clocks.queries().time(),
             EventBuffer.WINDOW,
-            events.held());
+            events.held(),
+            events.senders());
     return ground.codec().encode(state);
   }
 
@@ -119,17 +120,26 @@ final class StateExchange {
         if (events.learnt(now, slot.time(), event, out)) {
           // Whoever was cut off with us has not heard it either.
           ground.gossip(
-              Lane.EVENT, new UserEvent(slot.time(), event.name(), event.payload(), false));
+              Lane.EVENT,
+              new UserEvent(slot.time(), event.name(), event.payload(), false, event.id()));
         }
       }
     }
+    events.exist(now, state.senders(), out);
   }
 
   /** What we tell a member that holds other events. */
   Bytes eventsAlone() {
     SerfPushPull state =
         new SerfPushPull(
-            0, List.of(), List.of(), clocks.events().time(), 0, EventBuffer.WINDOW, events.held());
+            0,
+            List.of(),
+            List.of(),
+            clocks.events().time(),
+            0,
+            EventBuffer.WINDOW,
+            events.held(),
+            events.senders());
     return ground.codec().encode(state);
   }
 }

@@ -3,8 +3,10 @@ package io.gossip.serf;
 import io.gossip.member.Bytes;
 import io.gossip.member.LimitExceeded;
 import io.gossip.member.MemberState;
+import io.gossip.message.serf.EventId;
 import io.gossip.message.serf.EventSummary;
 import io.gossip.message.serf.SerfPushPull.Event;
+import io.gossip.message.serf.SerfPushPull.LatestEvent;
 import io.gossip.message.serf.SerfPushPull.Slot;
 import io.gossip.message.serf.UserEvent;
 import io.gossip.protocol.Lane;
@@ -130,7 +132,7 @@ final class UserEvents {
 
   private void keepOwn(UserEvent event, SerfEffects out) {
     long now = ground.door().now();
-    Entry entry = keep(now, event.time(), event.name(), event.payload(), out);
+    Entry entry = keep(now, event.time(), event.name(), event.payload(), event.id(), out);
     if (entry != null) {
       entry.sentAt = now;
       entry.delivered = true;
@@ -228,7 +230,7 @@ final class UserEvents {
     if (event.time() < minTime - EventBuffer.WINDOW) {
       return false;
     }
-    Entry heard = keep(now, event.time(), event.name(), event.payload(), out);
+    Entry heard = keep(now, event.time(), event.name(), event.payload(), event.id(), out);
     // Until a group has told us its events we cannot tell old from new; news are gossiped again.
     if (heard == null || heard.delivered || old(heard) || ground.door().seeking()) {
       return false;
@@ -247,7 +249,7 @@ final class UserEvents {
 
   /** An event of an exchange of state; true if it was news, and perhaps is to others. */
   boolean learnt(long now, long lamport, Event event, SerfEffects out) {
-    Entry heard = keep(now, lamport, event.name(), event.payload(), out);
+    Entry heard = keep(now, lamport, event.name(), event.payload(), event.id(), out);
     if (heard == null || heard.delivered) {
       return false;
     }
@@ -260,18 +262,33 @@ final class UserEvents {
     }
     if (since || ground.config().replayEvents()) {
       heard.delivered = true;
-      out.event(new UserEvent(lamport, event.name(), event.payload(), false));
+      out.event(new UserEvent(lamport, event.name(), event.payload(), false, event.id()));
     }
     return since && lamport >= buffer.windowStart();
   }
 
+  /** Another peer knows of these events, which have left its window. */
+  void exist(long now, List<LatestEvent> latest, SerfEffects out) {
+    advance(now, out);
+    for (LatestEvent event : latest) {
+      if (event.time() < buffer.windowStart()) {
+        missed.outsideWindow(event.time(), event.id());
+      }
+    }
+  }
+
+  /** The latest event of each sender that has left the window. */
+  List<LatestEvent> senders() {
+    return missed.senders().latest();
+  }
+
   /** What is held of an event now; {@code null} if it is too old, or one too many. */
-  private Entry keep(long now, long lamport, String name, Bytes payload, SerfEffects out) {
+  private Entry keep(long now, long lamport, String name, Bytes payload, EventId id, SerfEffects out) {
     if (!clock.witness(lamport)) {
       return null;
     }
     advance(now, out);
-    return buffer.add(lamport, name, payload);
+    return buffer.add(lamport, name, payload, id);
   }
 
   /** Lets the buffer follow the clock, and expires its history. */
@@ -304,11 +321,11 @@ final class UserEvents {
   }
 
   /**
-   * One number for all events that are not too old; 0 for none. The clock alone says too little:
+   * One number for {@link #held} and {@link #senders}; 0 for none. The clock alone says too little:
    * both sides of a partition may have sent equally many.
    */
   long digest() {
-    return buffer.digest();
+    return buffer.digest() + missed.senders().digest();
   }
 
   /** All that is held, by index. */

@@ -13,6 +13,9 @@ public final class SerfCodec implements SerfPayloads {
   /** Key of an event in a push/pull that only our peers know: milliseconds since it was sent. */
   static final String AGE = "Age";
 
+  /** The key of {@code SerfPushPull.senders}, which Serf agents skip. */
+  static final String SENDERS = "Senders";
+
   /** Key in the payload of an ack that only our peers know: a hash of all events held. */
   static final String EVENTS = "Events";
 

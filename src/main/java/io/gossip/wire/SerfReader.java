@@ -4,6 +4,7 @@ import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Signature;
 import io.gossip.message.serf.ConflictResponse;
+import io.gossip.message.serf.EventId;
 import io.gossip.message.serf.JoinIntent;
 import io.gossip.message.serf.KeyRequest;
 import io.gossip.message.serf.KeyResponse;
@@ -34,7 +35,7 @@ final class SerfReader {
           Set.of("LTime", "Node", "Prune", AnnouncementCodec.KEY),
           Set.of("LTime", "Node"),
           Set.of(),
-          Set.of("CC", "LTime", "Name", "Payload"),
+          Set.of("CC", "LTime", "Name", "Payload", EventIdCodec.KEY),
           Set.of(
               "Addr",
               "Filters",
@@ -80,6 +81,7 @@ final class SerfReader {
   private String sourceNode = "";
   private boolean prune;
   private boolean coalesce;
+  private EventId eventId = EventId.NONE;
   private Bytes addr = Bytes.NIL;
   private int port;
   private List<QueryFilter> filters = List.of();
@@ -130,7 +132,7 @@ final class SerfReader {
     return switch (type) {
       case SerfType.LEAVE -> new LeaveIntent(time, named(node), prune, signature);
       case SerfType.JOIN -> new JoinIntent(time, named(node));
-      case SerfType.USER_EVENT -> new UserEvent(time, name, payload, coalesce);
+      case SerfType.USER_EVENT -> new UserEvent(time, name, payload, coalesce, eventId);
       case SerfType.QUERY -> query();
       case SerfType.QUERY_RESPONSE ->
           new QueryResponse(time, id, named(from), flags, payload, signature);
@@ -151,6 +153,7 @@ final class SerfReader {
       case "SourceNode" -> sourceNode = in.name(WireLimits.NAME);
       case "Prune" -> prune = in.bool();
       case "CC" -> coalesce = in.bool();
+      case EventIdCodec.KEY -> eventId = EventIdCodec.read(in);
       case "Addr" -> addr = in.bytes(WireLimits.ADDRESS);
       case "Port" -> port = (int) in.unsigned(0xffff);
       case "Filters" -> filters = filters();

@@ -1,9 +1,11 @@
 package io.gossip.wire;
 
 import io.gossip.member.Bytes;
+import io.gossip.message.serf.EventId;
 import io.gossip.message.serf.SerfMessage;
 import io.gossip.message.serf.SerfPushPull;
 import io.gossip.message.serf.SerfPushPull.Event;
+import io.gossip.message.serf.SerfPushPull.LatestEvent;
 import io.gossip.message.serf.SerfPushPull.Slot;
 import io.gossip.message.serf.SerfPushPull.StatusTime;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ final class SerfStateReader {
   private int slots;
   private final List<Slot> events = new ArrayList<>();
   private int eventCount;
+  private final List<LatestEvent> senders = new ArrayList<>();
 
   SerfStateReader(MsgpackReader in) {
     this.in = in;
@@ -34,13 +37,26 @@ final class SerfStateReader {
         case "StatusLTimes" -> statusTimes();
         case "LeftMembers" -> left();
         case "Events" -> slots();
+        case SerfCodec.SENDERS -> senders();
         case EventSummaryCodec.KEY -> {
-          return EventSummaryCodec.read(in);
+          return EventSummaryCodec.read(in, keys - 1);
         }
         default -> in.skip();
       }
     }
-    return new SerfPushPull(memberTime, statusTimes, left, eventTime, queryTime, slots, events);
+    return new SerfPushPull(
+        memberTime, statusTimes, left, eventTime, queryTime, slots, events, senders);
+  }
+
+  private void senders() throws DecodeException {
+    senders.clear();
+    int values = bounded(in.arrayHeader(), 2 * WireLimits.SERF_SENDERS);
+    if (values % 2 != 0) {
+      throw new DecodeException(DropReason.MALFORMED);
+    }
+    for (int pairs = values / 2; pairs > 0; pairs--) {
+      senders.add(new LatestEvent(in.unsigned(Long.MAX_VALUE), EventIdCodec.read(in)));
+    }
   }
 
   /** A name that is no text, or too long, is left out alone: others must not suffer from it. */
@@ -111,15 +127,17 @@ final class SerfStateReader {
     String name = "";
     Bytes payload = Bytes.NIL;
     long age = Event.UNKNOWN_AGE;
+    EventId id = EventId.NONE;
     for (int keys = in.mapHeader(); keys > 0; keys--) {
       switch (in.key()) {
         case SerfCodec.AGE -> age = in.unsigned(Long.MAX_VALUE);
+        case EventIdCodec.KEY -> id = EventIdCodec.read(in);
         case "Name" -> name = name(WireLimits.SERF_TEXT);
         case "Payload" -> payload = in.bytes(WireLimits.PACKET);
         default -> in.skip();
       }
     }
-    return name == null ? null : new Event(name, payload, age);
+    return name == null ? null : new Event(name, payload, age, id);
   }
 
   private static int bounded(int count, int limit) throws DecodeException {

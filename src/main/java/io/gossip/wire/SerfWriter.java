@@ -60,11 +60,12 @@ final class SerfWriter implements SerfMessage.Receiver {
 
   @Override
   public void onUserEvent(UserEvent event) {
-    out.octet(SerfType.USER_EVENT).mapHeader(4);
+    out.octet(SerfType.USER_EVENT).mapHeader(4 + EventIdCodec.entries(event.id()));
     out.text("CC").bool(event.coalesce());
     out.text("LTime").unsigned(event.time());
     out.text("Name").text(event.name());
     out.text("Payload").bytes(event.payload());
+    EventIdCodec.writeEntry(event.id(), out);
   }
 
   @Override
@@ -175,7 +176,7 @@ final class SerfWriter implements SerfMessage.Receiver {
 
   @Override
   public void onSerfPushPull(SerfPushPull state) {
-    out.octet(SerfType.PUSH_PULL).mapHeader(6);
+    out.octet(SerfType.PUSH_PULL).mapHeader(state.senders().isEmpty() ? 6 : 7);
     out.text("EventLTime").unsigned(state.eventTime());
     out.text("Events").arrayHeader(state.slots());
     int next = 0;
@@ -189,6 +190,12 @@ final class SerfWriter implements SerfMessage.Receiver {
     out.text("LeftMembers").arrayHeader(state.left().size());
     state.left().forEach(out::text);
     out.text("QueryLTime").unsigned(state.queryTime());
+    if (!state.senders().isEmpty()) {
+      out.text(SerfCodec.SENDERS).arrayHeader(2 * state.senders().size());
+      state
+          .senders()
+          .forEach(latest -> EventIdCodec.write(latest.id(), out.unsigned(latest.time())));
+    }
     out.text("StatusLTimes").mapHeader(state.statusTimes().size());
     for (StatusTime status : state.statusTimes()) {
       out.text(status.name()).unsigned(status.time());
@@ -214,11 +221,12 @@ final class SerfWriter implements SerfMessage.Receiver {
     out.mapHeader(2).text("Events").arrayHeader(slot.events().size());
     for (Event event : slot.events()) {
       boolean aged = event.ageMillis() != Event.UNKNOWN_AGE;
-      out.mapHeader(aged ? 3 : 2);
+      out.mapHeader((aged ? 3 : 2) + EventIdCodec.entries(event.id()));
       if (aged) {
         out.text(SerfCodec.AGE).unsigned(event.ageMillis());
       }
       out.text("Name").text(event.name()).text("Payload").bytes(event.payload());
+      EventIdCodec.writeEntry(event.id(), out);
     }
     out.text("LTime").unsigned(slot.time());
   }

@@ -107,6 +107,9 @@ public final class WireLimits {
   /** Events in all slots together. */
   public static final int SERF_EVENTS = 65_536;
 
+  /** Senders whose latest event a push/pull names. */
+  public static final int SERF_SENDERS = 4_096;
+
   /** Filters of a query, and names in one filter. */
   public static final int SERF_FILTERS = 1_024;
 

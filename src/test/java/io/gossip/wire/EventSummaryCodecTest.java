@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -15,29 +16,43 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The layout of an event summary, as Wire protocol describes it. */
 class EventSummaryCodecTest {
   static final EventSummary SUMMARY =
-      new EventSummary("a", 5, 9, List.of(new Block(2, -1), new Block(0, 0)));
+      new EventSummary("a", 5, 9, List.of(new Block(2, -1, 7), new Block(0, 0, 0)));
 
-  /** Serf's type 2, and a map whose only key is EventSummary. */
-  private static final String HEADER = "0281ac4576656e7453756d6d617279";
+  /** The text "EventSummary". */
+  private static final String KEY = "ac4576656e7453756d6d617279";
 
   private final SerfCodec codec = new SerfCodec();
 
+  /** Serf's type 2, and a map with one key. */
   private static Bytes summary(String values) {
-    return Bytes.wrap(HexFormat.of().parseHex(HEADER + values.replace(" ", "")));
+    return hex("0281" + KEY + values);
+  }
+
+  private static Bytes hex(String digits) {
+    return Bytes.ofHex(digits.replace(" ", ""));
   }
 
   @Test
-  void aSummaryIsAnArrayUnderOneKey() throws DecodeException {
-    Bytes bytes = summary("97 a161 05 09 02ff 0000");
+  void aSummaryIsTwoArrays() throws DecodeException {
+    String senders = "b3" + HexFormat.of().formatHex("EventSummarySenders".getBytes(UTF_8));
+    Bytes bytes = hex("0282" + KEY + "97 a161 05 09 02ff 0000" + senders + "92 07 00");
 
     assertEquals(bytes, codec.encode(SUMMARY));
     assertEquals(SUMMARY, codec.read(bytes));
   }
 
   @Test
+  void theSendersAreOptional() throws DecodeException {
+    assertEquals(
+        new EventSummary("a", 5, 9, List.of(new Block(2, -1, 0))),
+        codec.read(summary("95 a161 05 09 02ff")));
+  }
+
+  @Test
   void theBlocksOfTheLargestRangeCoverIt() throws DecodeException {
     EventSummary largest =
-        EventSummary.of("a", 0, Long.MAX_VALUE, (from, until) -> new Block(1, Long.MIN_VALUE));
+        EventSummary.of(
+            "a", 0, Long.MAX_VALUE, (from, until) -> new Block(1, Long.MIN_VALUE, Long.MIN_VALUE));
 
     assertEquals(largest, codec.read(codec.encode(largest)));
     assertEquals(0, largest.start(0));

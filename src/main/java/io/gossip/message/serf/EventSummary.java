@@ -14,8 +14,14 @@ public record EventSummary(String member, long from, long until, List<Block> blo
     implements SerfMessage {
   public static final int MAX_BLOCKS = 32;
 
-  /** The number of events in a block, and the sum of their hashes. */
-  public record Block(int count, long hash) {}
+  /**
+   * The events of a block.
+   *
+   * @param count their number, in which equal events count once, as they do in Serf
+   * @param hash the sum of the hashes of the counted events
+   * @param senders the sum of a hash of each event's sender; 0 if no event has an ID
+   */
+  public record Block(int count, long hash, long senders) {}
 
   /** Summarizes the events from one Lamport time up to another. */
   @FunctionalInterface

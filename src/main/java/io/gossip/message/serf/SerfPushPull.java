@@ -13,6 +13,7 @@ import java.util.List;
  * @param queryTime next time of the query clock
  * @param slots size of the ring of recent events; Serf has 512
  * @param events the slots of the ring that are taken, by ascending index
+ * @param senders the latest event of each sender among those that have left the ring
  */
 public record SerfPushPull(
     long memberTime,
@@ -21,13 +22,30 @@ public record SerfPushPull(
     long eventTime,
     long queryTime,
     int slots,
-    List<Slot> events)
+    List<Slot> events,
+    List<LatestEvent> senders)
     implements SerfMessage {
   public SerfPushPull {
     statusTimes = List.copyOf(statusTimes);
     left = List.copyOf(left);
     events = List.copyOf(events);
+    senders = List.copyOf(senders);
   }
+
+  /** A state without {@link #senders}, as Serf agents send it. */
+  public SerfPushPull(
+      long memberTime,
+      List<StatusTime> statusTimes,
+      List<String> left,
+      long eventTime,
+      long queryTime,
+      int slots,
+      List<Slot> events) {
+    this(memberTime, statusTimes, left, eventTime, queryTime, slots, events, List.of());
+  }
+
+  /** The Lamport time and the ID of an event. */
+  public record LatestEvent(long time, EventId id) {}
 
   /** When the last intent of a member was. */
   public record StatusTime(String name, long time) {}
@@ -48,8 +66,13 @@ public record SerfPushPull(
    *
    * @param ageMillis since it was sent, as far as our peers know; {@link #UNKNOWN_AGE} from agents
    */
-  public record Event(String name, Bytes payload, long ageMillis) {
+  public record Event(String name, Bytes payload, long ageMillis, EventId id) {
     public static final long UNKNOWN_AGE = -1;
+
+    /** An event without an ID. */
+    public Event(String name, Bytes payload, long ageMillis) {
+      this(name, payload, ageMillis, EventId.NONE);
+    }
 
     /** An event of which nobody says how old it is. */
     public Event(String name, Bytes payload) {
