@@ -41,7 +41,7 @@ public final class NodeCommands {
   private final GossipNode node;
 
   // These are used on the node's context only.
-  private final Set<Promise<UserEvent>> pendingEvents = new HashSet<>();
+  private final Set<Promise<?>> pendingBroadcasts = new HashSet<>();
   private final Set<Promise<KeysAnswer>> pendingKeyOperations = new HashSet<>();
   private final Sparing oversizedResponseLog = new Sparing(LOG_PAUSE_MILLIS);
 
@@ -50,8 +50,8 @@ public final class NodeCommands {
   }
 
   /**
-   * Sends a user event and returns it as members receive it. In a burst, the result waits until it
-   * is the event's turn.
+   * Sends a user event and returns it as members receive it. The result waits until the event has
+   * been sent.
    */
   public Future<EventHeard> event(String name, Bytes payload, boolean coalesce) {
     return node.call(
@@ -60,11 +60,14 @@ public final class NodeCommands {
           requireRoom(running, Lane.EVENT, "user events");
           Promise<UserEvent> sent = Promise.promise();
           serf.event(running.now(), name, payload, coalesce, sent::tryComplete, running.effects());
-          pendingEvents.add(sent);
-          return sent.future()
-              .andThen(done -> pendingEvents.remove(sent))
-              .map(NodeCommands::toEventHeard);
+          return untilStop(sent).map(NodeCommands::toEventHeard);
         });
+  }
+
+  /** Returns the result of a broadcast, which {@link #close} fails if it is still pending. */
+  private <T> Future<T> untilStop(Promise<T> sent) {
+    pendingBroadcasts.add(sent);
+    return sent.future().andThen(done -> pendingBroadcasts.remove(sent));
   }
 
   /**
@@ -208,10 +211,15 @@ public final class NodeCommands {
     return node.call(
         running -> {
           running.needPresent();
-          Future<Void> sent = Future.succeededFuture();
+          Future<Void> sent;
           if (to.isEmpty()) {
             requireRoom(running, Lane.NOTICE, "broadcast messages");
-            running.peer().sendToChannel(running.now(), payload, channel, running.effects());
+            Promise<Void> broadcast = Promise.promise();
+            running
+                .peer()
+                .sendToChannel(
+                    running.now(), payload, channel, broadcast::tryComplete, running.effects());
+            sent = untilStop(broadcast);
           } else {
             sent = DirectMessages.send(node, running, payload, to);
           }
@@ -220,22 +228,19 @@ public final class NodeCommands {
         });
   }
 
-  /** Fails the pending events and key operations. Must be called on the node's context. */
+  /** Fails the pending broadcasts and key operations. Must be called on the node's context. */
   void close() {
     NotDeliveredException unsent =
         new NotDeliveredException(
-            FailureCode.NOT_STARTED, "the peer has stopped before it could send the event");
-    List.copyOf(pendingEvents).forEach(pending -> pending.tryFail(unsent));
+            FailureCode.NOT_STARTED,
+            "the peer has stopped before it could send the event or message");
+    List.copyOf(pendingBroadcasts).forEach(pending -> pending.tryFail(unsent));
     IllegalStateException stopped = new IllegalStateException("the peer has stopped");
     List.copyOf(pendingKeyOperations).forEach(pending -> pending.tryFail(stopped));
   }
 
-  /**
-   * Refuses a broadcast if its queue is full. A peer that is alone drops older broadcasts instead,
-   * because no member is waiting for them.
-   */
   private static void requireRoom(RunningPeer running, Lane lane, String kind) {
-    if (running.peer().full(lane) && running.accompanied()) {
+    if (running.peer().full(lane)) {
       throw new NotDeliveredException(
           FailureCode.TOO_MANY, "the queue of " + kind + " is full; send them more slowly");
     }

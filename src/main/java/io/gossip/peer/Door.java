@@ -128,7 +128,7 @@ final class Door implements SerfEffects {
   @Override
   public void joined(MemberAddress by) {
     standing.joined(now);
-    dialect.joined();
+    dialect.joined(now);
     state.joined(now, by, this);
   }
 

@@ -1,13 +1,15 @@
 package io.gossip.peer;
 
 import io.gossip.protocol.Swim;
+import io.gossip.serf.DialectRules;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
  * The path that every input of a peer takes: packets, streams, timers and commands. It creates the
- * input's effects, runs its handler, and then lets the shared state and the protocol send whatever
- * the input has made due. If the handler throws, these follow-up steps are skipped.
+ * input's effects, runs its handler, and then lets the outboxes, the shared state and the protocol
+ * send whatever the input has made due. If the handler throws, these follow-up steps are skipped.
  */
 final class InputProcessor {
   /** Creates the effects of one input. */
@@ -16,12 +18,22 @@ final class InputProcessor {
   }
 
   private final Swim swim;
+  private final DialectRules dialect;
+  private final List<Outbox> outboxes;
   private final SharedState state;
   private final FirstJoin firstJoin;
   private final EffectsFactory effects;
 
-  InputProcessor(Swim swim, SharedState state, FirstJoin firstJoin, EffectsFactory effects) {
+  InputProcessor(
+      Swim swim,
+      DialectRules dialect,
+      List<Outbox> outboxes,
+      SharedState state,
+      FirstJoin firstJoin,
+      EffectsFactory effects) {
     this.swim = swim;
+    this.dialect = dialect;
+    this.outboxes = outboxes;
     this.state = state;
     this.firstJoin = firstJoin;
     this.effects = effects;
@@ -43,6 +55,10 @@ final class InputProcessor {
   }
 
   private void finish(long now, Door door, PeerEffects out) {
+    dialect.inputEnded(now);
+    for (Outbox outbox : outboxes) {
+      outbox.release(now, door);
+    }
     state.after(now, door);
     swim.settle(now, door);
     firstJoin.update(now, out);

@@ -9,11 +9,14 @@ import io.gossip.member.UnknownMember;
 import io.gossip.message.Notice;
 import io.gossip.message.UserMessage;
 import io.gossip.protocol.Effects;
+import io.gossip.protocol.Lane;
 import io.gossip.protocol.LayerDoor;
 import io.gossip.protocol.MemberRecord;
 import io.gossip.state.Channels;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -52,8 +55,9 @@ final class Messages {
    * To all others, once each.
    *
    * @param channel whose members alone are given it; empty for all
+   * @param succeeded is run when the call succeeds
    */
-  void sendToAll(Bytes payload, String channel, Effects out) {
+  Outbox.Broadcast toAll(Bytes payload, String channel, Runnable succeeded) {
     if (!channel.isEmpty() && !Channels.named(channel)) {
       throw new IllegalArgumentException(
           "channel must be 1 to 64 letters, digits or _.:-, was " + channel);
@@ -63,12 +67,35 @@ final class Messages {
     if (over > 0) {
       throw new LimitExceeded("broadcast message", payload.length(), payload.length() - over);
     }
-    door.broadcastPaced(notice);
-    if (dialect == Dialect.MEMBERLIST && channel.isEmpty()) {
-      for (MemberAddress stranger : door.strangers()) {
-        door.sendAnyway(stranger, new UserMessage(payload), out);
+    return new Outbox.Broadcast() {
+      @Override
+      public int size() {
+        return payload.length();
+      }
+
+      @Override
+      public Optional<BooleanSupplier> offer(long now, Door out) {
+        return Messages.this.offer(notice, out);
+      }
+
+      @Override
+      public void succeed(Door out) {
+        succeeded.run();
+      }
+    };
+  }
+
+  private Optional<BooleanSupplier> offer(Notice notice, Effects out) {
+    Optional<BooleanSupplier> sent = door.offer(Lane.NOTICE, notice);
+    if (sent.isPresent()) {
+      seen.put(new Key(door.self(), notice.id()), true);
+      if (dialect == Dialect.MEMBERLIST && notice.channel().isEmpty()) {
+        for (MemberAddress stranger : door.strangers()) {
+          door.sendAnyway(stranger, new UserMessage(notice.payload()), out);
+        }
       }
     }
+    return sent;
   }
 
   /** To one member, this one included. */
@@ -114,7 +141,6 @@ final class Messages {
 
   private Notice notice(Bytes payload, boolean forAll, String channel) {
     long id = random.nextLong() & Long.MAX_VALUE;
-    seen.put(new Key(door.self(), id), true);
     return new Notice(id, door.self(), forAll, payload, channel);
   }
 }

@@ -13,6 +13,7 @@ import io.gossip.message.GossipMessage;
 import io.gossip.message.Notice;
 import io.gossip.message.Origin;
 import io.gossip.message.Ping;
+import io.gossip.message.PushPull;
 import io.gossip.message.Run;
 import io.gossip.message.Signer;
 import io.gossip.message.StateMessage;
@@ -51,6 +52,8 @@ public final class Peer {
   private final Publisher publisher;
   private final Roster roster;
   private final Messages messages;
+  private final Outbox eventOutbox;
+  private final Outbox messageOutbox;
   private final TagCodec tags;
   private final SharedState state;
   private final DialectRules dialect;
@@ -93,8 +96,9 @@ public final class Peer {
     reachability.onCrash(partitions::crashed);
     this.publisher = new Publisher(run, swim, tags, partitions);
     this.firstJoin = new FirstJoin(swim, state);
-    this.inputs = new InputProcessor(swim, state, firstJoin, this::door);
-    this.watches = new WatchInputs(swim, inputs);
+    this.eventOutbox = new Outbox(swim.door(), Lane.EVENT);
+    this.messageOutbox = new Outbox(swim.door(), Lane.NOTICE);
+    swim.leaveWaitsWhile(() -> unsent() > 0);
     this.tagConfirmations = new TagConfirmations(swim.door());
     this.messages = new Messages(swim.door(), config.dialect(), random, state.states()::channels);
     this.canary = new Canary(swim.door(), canaryMillis(), new SplittableRandom(run.hashCode()));
@@ -107,13 +111,16 @@ public final class Peer {
       swim.under(layer);
       layer.tags(config.tags());
       dialect = layer;
-      serf = new SerfCommands(layer, inputs);
     } else {
       PlainRules plain = new PlainRules(swim.door());
       swim.under(plain);
       dialect = plain;
-      serf = null;
     }
+    this.inputs =
+        new InputProcessor(
+            swim, dialect, List.of(eventOutbox, messageOutbox), state, firstJoin, this::door);
+    this.watches = new WatchInputs(swim, inputs);
+    this.serf = dialect instanceof Serf layer ? new SerfCommands(layer, inputs, eventOutbox) : null;
   }
 
   /**
@@ -293,6 +300,7 @@ public final class Peer {
           if (!reachability.answered(now, token, out)
               && !state.streamEnded(now, token, answer, door)) {
             swim.streamAnswered(now, token, answer, door);
+            dialect.streamEnded(token, answer instanceof PushPull);
           }
         });
   }
@@ -317,6 +325,7 @@ public final class Peer {
           if (!reachability.failed(now, token, why, out)
               && !state.streamFailed(now, token, why, door)) {
             swim.streamFailed(now, token, why, detail, door);
+            dialect.streamEnded(token, false);
           }
         });
   }
@@ -411,22 +420,16 @@ public final class Peer {
   }
 
   /**
-   * Sends an opaque message to all others; it has to fit a packet.
-   *
-   * @throws io.gossip.member.LimitExceeded if it does not
-   */
-  public void sendToAll(long now, Bytes payload, PeerEffects out) {
-    sendToChannel(now, payload, "", out);
-  }
-
-  /**
    * Sends an opaque message to all others of whom the members of one channel alone are given it.
    *
    * @param channel empty for all
+   * @param succeeded is run when the call succeeds
    * @throws io.gossip.member.LimitExceeded if it does not fit a packet
    */
-  public void sendToChannel(long now, Bytes payload, String channel, PeerEffects out) {
-    inputs.run(now, out, door -> messages.sendToAll(payload, channel, door));
+  public void sendToChannel(
+      long now, Bytes payload, String channel, Runnable succeeded, PeerEffects out) {
+    inputs.run(
+        now, out, door -> messageOutbox.add(now, messages.toAll(payload, channel, succeeded)));
   }
 
   /**
@@ -523,10 +526,14 @@ public final class Peer {
     return swim.door().peerAt(address);
   }
 
-  /** Whether another broadcast in this lane would displace one that has never been sent. */
+  /** Whether another broadcast of the application must be refused, because too many wait. */
   public boolean full(Lane lane) {
-    return swim.door().full(lane)
-        || (lane == Lane.EVENT && serf != null && serf.layer().eventsFull());
+    return switch (lane) {
+      case EVENT -> eventOutbox.full();
+      case NOTICE -> messageOutbox.full();
+      // A peer that is alone drops older ones instead, because no member is waiting for them.
+      default -> swim.door().others() > 0 && swim.door().full(lane);
+    };
   }
 
   /** Returns the address of a member, or {@code null} if it is not a live member. */
@@ -615,7 +622,7 @@ public final class Peer {
 
   /** Rumours waiting to be sent. */
   public int queued() {
-    return swim.queued();
+    return swim.queued() + messageOutbox.size();
   }
 
   /** Names of the announced members that were last heard with another view than ours. */
@@ -651,14 +658,14 @@ public final class Peer {
     return serf == null ? 0 : serf.layer().missedEvents();
   }
 
-  /** Ends the batching of broadcasts before a stop. Their calls have already succeeded. */
+  /** Ends the batching of broadcasts before a stop. */
   public void flush(long now, PeerEffects out) {
     inputs.run(now, out, door -> swim.door().flush(now, door));
   }
 
   /** The number of accepted user events and broadcast messages that have not been sent yet. */
   public int unsent() {
-    return swim.door().unsentMessages() + (serf == null ? 0 : serf.layer().unsentEvents());
+    return eventOutbox.size() + messageOutbox.size();
   }
 
   /** The shared state of the group. */
@@ -669,6 +676,8 @@ public final class Peer {
   private void dispatch(long now, Wakeup wakeup, Door door, PeerEffects out) {
     if (wakeup instanceof StateWakeup due) {
       state.woken(now, due, door);
+    } else if (wakeup instanceof OutboxWakeup(Outbox outbox)) {
+      outbox.woken();
     } else if (wakeup instanceof TagsWakeup) {
       tagConfirmations.due(now, door);
     } else if (wakeup instanceof CanaryWakeup due) {

@@ -123,7 +123,7 @@ final class PlainRules implements DialectRules, Layer {
   public void measured(String member, double rttMillis, Bytes payload) {}
 
   @Override
-  public void joined() {}
+  public void joined(long now) {}
 
   /**
    * Nobody can be asked in this dialect, and going without a vote would let anybody send anybody

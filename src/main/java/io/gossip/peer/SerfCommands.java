@@ -18,8 +18,10 @@ import java.util.function.Consumer;
 public final class SerfCommands {
   private final Serf serf;
   private final InputProcessor inputs;
+  private final Outbox events;
 
-  SerfCommands(Serf serf, InputProcessor inputs) {
+  SerfCommands(Serf serf, InputProcessor inputs, Outbox events) {
+    this.events = events;
     this.serf = serf;
     this.inputs = inputs;
   }
@@ -39,23 +41,24 @@ public final class SerfCommands {
   }
 
   /**
-   * Tells everybody something, ourselves included, and returns what they are told.
+   * Tells everybody something, ourselves included.
    *
    * @throws io.gossip.member.LimitExceeded if name and payload exceed the limit of user events
    */
-  public UserEvent event(long now, String name, Bytes payload, boolean coalesce, PeerEffects out) {
-    return event(now, name, payload, coalesce, heard -> {}, out);
+  public void event(long now, String name, Bytes payload, boolean coalesce, PeerEffects out) {
+    event(now, name, payload, coalesce, heard -> {}, out);
   }
 
-  /** The same, and passes the event to {@code heard} when its turn has come. */
-  public UserEvent event(
+  /** The same, and passes the event to {@code heard} when the call succeeds. */
+  public void event(
       long now,
       String name,
       Bytes payload,
       boolean coalesce,
       Consumer<UserEvent> heard,
       PeerEffects out) {
-    return inputs.call(now, out, door -> serf.event(now, name, payload, coalesce, heard, door));
+    UserEvent draft = serf.sender().draft(name, payload, coalesce);
+    inputs.run(now, out, door -> events.add(now, new OutgoingEvent(serf.sender(), draft, heard)));
   }
 
   /**

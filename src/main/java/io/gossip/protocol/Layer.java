@@ -60,11 +60,6 @@ public interface Layer {
     return false;
   }
 
-  /** Whether accepted broadcasts still wait to be sent, which keeps a leave from ending. */
-  default boolean sending() {
-    return false;
-  }
-
   /** Whether what it says has to be exchanged in full each time, since no digest covers it. */
   default boolean needsPushPulls() {
     return false;

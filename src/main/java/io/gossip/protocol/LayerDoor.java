@@ -18,13 +18,13 @@ import io.gossip.protocol.context.Packer;
 import io.gossip.protocol.context.Streams;
 import io.gossip.protocol.context.SwimContext;
 import io.gossip.protocol.dispatch.Rules;
-import io.gossip.protocol.queue.Lanes;
 import io.gossip.protocol.table.Entry;
 import io.gossip.protocol.table.RumourId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** What the layer above may ask of SWIM and tell it. */
@@ -82,39 +82,39 @@ public final class LayerDoor {
     return true;
   }
 
-  /** Gossips an application's message, which must fit in a packet, at a pace that loses none. */
-  public void broadcastPaced(Notice notice) {
-    if (core.config().spreading().atOnce() && core.hasPeers()) {
-      rules.eagerPush().enqueue(core.encoder().encode(notice));
-    } else {
-      broadcast(notice);
+  /**
+   * Queues one of the application's broadcasts for {@link #sendOffered}, at a pace that loses none.
+   * An event that fits no packet is accepted, and spreads through push/pulls.
+   *
+   * @return tells whether it has been sent; empty if it must be offered again
+   */
+  public Optional<BooleanSupplier> offer(Lane lane, GossipMessage broadcast) {
+    Encoded message = core.encoder().encode(broadcast);
+    if (message.size() > Packer.room(core.config()) || (lane == Lane.NOTICE && !core.hasPeers())) {
+      return Optional.of(() -> true);
     }
+    boolean atOnce = core.config().spreading().atOnce();
+    if (core.others() > 0
+        && (atOnce ? !rules.eagerPush().admit(core.now(), lane, message) : full(lane))) {
+      return Optional.empty();
+    }
+    String key = core.broadcast(lane, message);
+    return Optional.of(() -> atOnce || core.others() == 0 || !core.lanes().queue(lane).unsent(key));
   }
 
   /**
-   * Gossips one of this peer's user events, unless it has to wait for {@link #eventDelay}. One that
-   * fits no packet is accepted, and spreads through push/pulls.
+   * Sends what has been offered in this input, so that no pause can make an event's time old.
+   * Without {@code gossipAtOnce}, it waits for the gossip interval instead.
    */
-  public boolean offerEvent(Bytes payload) {
-    Encoded message = core.encoder().encode(new UserMessage(payload));
-    if (message.size() > Packer.room(core.config())) {
-      return true;
+  public void sendOffered(Lane lane, Effects out) {
+    if (core.config().spreading().atOnce()) {
+      rules.eagerPush().sendAdmitted(core.now(), lane, out);
     }
-    if (core.config().spreading().atOnce() && !rules.eagerPush().admit(core.now(), message)) {
-      return false;
-    }
-    core.broadcast(Lane.EVENT, message);
-    return true;
   }
 
-  /** The time after which a refused event should be offered again, in milliseconds. */
-  public long eventDelay() {
-    return rules.eagerPush().eventDelay(core.now());
-  }
-
-  /** The number of the application's broadcast messages that have not been sent yet. */
-  public int unsentMessages() {
-    return rules.eagerPush().enqueued();
+  /** The time until the packet budget has room for another {@link #offer}, in milliseconds. */
+  public long offerDelay(Lane lane) {
+    return rules.eagerPush().admitDelay(core.now(), lane);
   }
 
   /** Sets the time of an input that the protocol itself does not see. */
@@ -157,11 +157,7 @@ public final class LayerDoor {
 
   /** Whether another message in this lane would displace one that has never been sent. */
   public boolean full(Lane lane) {
-    if (lane == Lane.EVENT && core.config().spreading().atOnce()) {
-      return false; // the layer paces its events, and the lane also holds those of other members
-    }
-    return core.lanes().full(lane)
-        || (lane == Lane.NOTICE && rules.eagerPush().enqueued() >= Lanes.MAX_DEPTH);
+    return core.lanes().full(lane);
   }
 
   /** Whether what is being received came with a wave, which goes on only if it is told on. */
@@ -306,6 +302,30 @@ public final class LayerDoor {
     return rules.rejoiner().seeking();
   }
 
+  /** Whether the first attempts to join are in progress, and have not found the cluster yet. */
+  public boolean firstAttempts() {
+    return rules.rejoiner().firstAttempts() && (seeking() || outnumberedBySeeds());
+  }
+
+  /** When a member last responded or connected; {@link Long#MIN_VALUE} for never. */
+  public long contactAt() {
+    return core.health().contactAt();
+  }
+
+  /** Starts a push/pull with up to so many alive members, and returns the streams' tokens. */
+  public List<Long> pushPull(int members, Effects out) {
+    return rules.pushPulls().exchangeWith(members, out);
+  }
+
+  public ProtocolConfig.Probing probing() {
+    return core.config().probing();
+  }
+
+  /** The number of present members other than this one. */
+  public int others() {
+    return core.others();
+  }
+
   /** Whether this peer has joined fewer members than its unanswered seeds may hide. */
   public boolean outnumberedBySeeds() {
     return rules.rejoiner().search().outnumbered();
@@ -329,6 +349,11 @@ public final class LayerDoor {
   /** Whether this peer is joining an address at which it knows no member yet. */
   public boolean awaitsSeeds() {
     return rules.streams().dialed().anyMatch(address -> core.members().at(address) == null);
+  }
+
+  /** The ID by which other peers recognize this run. */
+  public long runId() {
+    return core.self().run().id();
   }
 
   public String self() {

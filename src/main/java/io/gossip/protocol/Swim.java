@@ -105,6 +105,11 @@ public final class Swim {
     core.self().yieldsName(yields);
   }
 
+  /** Keeps a leave from ending while broadcasts are unsent; before the start. */
+  public void leaveWaitsWhile(BooleanSupplier unsent) {
+    rules.leaver().waitWhile(unsent);
+  }
+
   /** See {@link PreviousCluster#ignore}; before the start. */
   public void ignore(List<MemberAddress> addresses) {
     rules.previous().ignore(addresses);
@@ -385,6 +390,7 @@ public final class Swim {
     if (!core.self().leaving()) {
       return;
     }
+    core.now(now);
     core.self().leaving(false);
     core.self().merged(false);
     core.self().agreed(false);
@@ -496,7 +502,7 @@ public final class Swim {
 
   /** Rumours waiting to be sent. */
   public int queued() {
-    return core.queue().size() + core.lanes().size() + rules.eagerPush().enqueued();
+    return core.queue().size() + core.lanes().size();
   }
 
   /** Names of the announced members that were last heard with another view than ours. */

@@ -21,7 +21,13 @@ public interface DialectRules {
   void measured(String member, double rttMillis, Bytes payload);
 
   /** This peer has joined a cluster with a push/pull. */
-  void joined();
+  void joined(long now);
+
+  /** A stream that this peer opened has ended, with or without the other member's state. */
+  default void streamEnded(long token, boolean withState) {}
+
+  /** Called after every input. */
+  default void inputEnded(long now) {}
 
   /** A member's name, possibly this peer's own, is claimed at another address. */
   void contested(String name, MemberAddress claimed, SerfEffects out);

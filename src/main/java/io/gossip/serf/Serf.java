@@ -6,7 +6,6 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEventType;
 import io.gossip.message.TagCodec;
 import io.gossip.message.serf.SerfPayloads;
-import io.gossip.message.serf.UserEvent;
 import io.gossip.protocol.Lane;
 import io.gossip.protocol.Layer;
 import io.gossip.protocol.LayerDoor;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -30,6 +28,8 @@ public final class Serf implements Layer, DialectRules {
   private final Ground ground;
   private final Intents intents;
   private final UserEvents events;
+  private final ClockCheck clockCheck;
+  private final EventSender sender;
   private final Inquiries inquiries = new Inquiries();
   private final Answers answers;
   private final Queries queries;
@@ -53,6 +53,8 @@ public final class Serf implements Layer, DialectRules {
     ground = new Ground(door, codec, config, random);
     intents = new Intents(ground, clocks.members());
     events = new UserEvents(ground, clocks.events());
+    clockCheck = new ClockCheck(door);
+    sender = new EventSender(ground, clocks.events(), events, clockCheck);
     answers = new Answers(ground, inquiries);
     InternalQueries internal = new InternalQueries(ground, answers, keys, tags);
     queries = new Queries(ground, clocks.queries(), answers, internal);
@@ -169,7 +171,8 @@ public final class Serf implements Layer, DialectRules {
   }
 
   @Override
-  public void joined() {
+  public void joined(long now) {
+    clockCheck.confirm(now);
     intents.join();
   }
 
@@ -187,9 +190,6 @@ public final class Serf implements Layer, DialectRules {
       asker.askAnyway(now, late.token(), out);
     } else if (wakeup instanceof SerfWakeup.EventsDue) {
       eventRepair.due(now, out);
-    } else if (wakeup instanceof SerfWakeup.OutboxDue) {
-      ground.door().at(now);
-      events.outbox().release(out);
     } else if (wakeup instanceof SerfWakeup.HistoryDue) {
       events.historyDue(now, out);
     } else if (wakeup instanceof SerfWakeup.EventHeld held) {
@@ -216,41 +216,25 @@ public final class Serf implements Layer, DialectRules {
     intents.join();
   }
 
-  /**
-   * Tells everybody something, ourselves included, and returns what they are told.
-   *
-   * @param heard is given the event when its turn has come
-   * @throws io.gossip.member.LimitExceeded if name and payload are too long
-   */
-  public UserEvent event(
-      long now,
-      String name,
-      Bytes payload,
-      boolean coalesce,
-      Consumer<UserEvent> heard,
-      SerfEffects out) {
-    ground.door().at(now);
-    return events.send(name, payload, coalesce, heard, out);
-  }
-
-  /** Whether further events should be refused, because too many wait for their turn. */
-  public boolean eventsFull() {
-    return events.outbox().full();
-  }
-
-  /** The number of this peer's events that wait for a seed or for their turn. */
-  public int unsentEvents() {
-    return events.unsent();
+  public EventSender sender() {
+    return sender;
   }
 
   @Override
-  public boolean sending() {
-    return events.outbox().size() > 0;
+  public void streamEnded(long token, boolean withState) {
+    clockCheck.streamEnded(token, withState);
+  }
+
+  @Override
+  public void inputEnded(long now) {
+    events.inputEnded(now);
+    clockCheck.update(now);
   }
 
   /** This peer starts as a member of a formed cluster, without a join. */
   public void startAmong(long now) {
     events.startAmong(now);
+    clockCheck.confirm(now);
   }
 
   /**

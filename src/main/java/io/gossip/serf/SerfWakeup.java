@@ -17,9 +17,6 @@ sealed interface SerfWakeup extends Wakeup.OfLayer {
   /** Time to look whether others hold other events. */
   record EventsDue() implements SerfWakeup {}
 
-  /** The next of this peer's queued events can be sent. */
-  record OutboxDue() implements SerfWakeup {}
-
   /** The history of events is due to be compared with another peer's. */
   record HistoryDue() implements SerfWakeup {}
 

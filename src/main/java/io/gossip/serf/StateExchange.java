@@ -102,7 +102,6 @@ final class StateExchange {
       events.clockRestored();
     }
     learn(now, state, out);
-    events.joined(out);
   }
 
   /** Takes over the events of a member that holds others than we do. */

@@ -1,7 +1,6 @@
 package io.gossip.serf;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.MemberState;
 import io.gossip.message.serf.EventId;
 import io.gossip.message.serf.EventSummary;
@@ -11,7 +10,6 @@ import io.gossip.message.serf.SerfPushPull.Slot;
 import io.gossip.message.serf.UserEvent;
 import io.gossip.protocol.Lane;
 import io.gossip.serf.EventBuffer.Entry;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * What applications tell everybody, each event delivered once to each member (serf §7).
@@ -31,8 +28,8 @@ import java.util.function.Consumer;
  * newcomers may meet before they meet the group.
  */
 final class UserEvents {
-  /** Events of ours that wait for a group. */
-  private static final int MAX_WAITING = 512;
+  /** The limit on gossiped events that wait for the first joins. */
+  private static final int MAX_ON_HOLD = 512;
 
   /** After so long in a group, whatever we do not hold yet is news: two rounds of exchanges. */
   private static final long NEWCOMER_MILLIS = 60_000;
@@ -53,13 +50,14 @@ final class UserEvents {
 
   private final Ground ground;
   private final LamportClock clock;
-  private final List<UserEvent> waiting = new ArrayList<>();
   private final Set<UserEvent> onHold = new HashSet<>();
   private final MissedEvents missed;
   private final EventBuffer buffer;
-  private final EventOutbox outbox;
   private final HistoryRepair repair;
   private long joinedAt = -1;
+
+  /** Since when members may list this peer, while it waits for their state; otherwise -1. */
+  private long announcedAt = -1;
 
   /** When this peer last learned of a member that it had never listed. */
   private long metAt;
@@ -72,66 +70,23 @@ final class UserEvents {
     this.clock = clock;
     this.missed = new MissedEvents(ground.door()::now);
     this.buffer = new EventBuffer(missed);
-    this.outbox = new EventOutbox(ground, clock, this::congested);
     this.repair = new HistoryRepair(ground, buffer);
   }
 
-  private boolean congested() {
-    return ground.door().present() > 1 && buffer.congested(ground.door().now());
+  /**
+   * Whether this peer's events must wait: it may have met only another new peer, or the cluster
+   * already sends more events than its peers can keep.
+   */
+  boolean holdsBack(long now) {
+    return awaitsHistory(now) || buffer.congested(now);
   }
 
   MissedEvents missed() {
     return missed;
   }
 
-  EventOutbox outbox() {
-    return outbox;
-  }
-
-  /** The number of this peer's events that wait for a seed or for their turn. */
-  int unsent() {
-    return waiting.size() + outbox.size();
-  }
-
-  /**
-   * Tells everybody, ourselves included, and returns what they are told. While no group has
-   * answered, only we hear it; the others do as soon as there are any.
-   *
-   * @param heard is given the event when this peer receives it, which is later if it has to wait
-   *     for its turn; only then is its time final
-   * @throws LimitExceeded if it is too long to be sent, or too many wait for a group
-   */
-  UserEvent send(
-      String name, Bytes payload, boolean coalesce, Consumer<UserEvent> heard, SerfEffects out) {
-    int limit = ground.config().eventBytes();
-    int size = name.getBytes(StandardCharsets.UTF_8).length + payload.length();
-    if (size > limit) {
-      throw new LimitExceeded("event name and payload", size, limit);
-    }
-    UserEvent event = new UserEvent(clock.time(), name, payload, coalesce);
-    if (ground.door().seeking()) {
-      if (waiting.size() >= MAX_WAITING) {
-        throw new LimitExceeded(
-            "events queued until a seed responds", waiting.size() + 1, MAX_WAITING, "events");
-      }
-      waiting.add(event);
-      out.event(event);
-      heard.accept(event);
-      return event;
-    }
-    outbox.add(
-        event,
-        (sent, effects) -> {
-          keepOwn(sent, effects);
-          effects.event(sent);
-          heard.accept(sent);
-        },
-        out);
-    return event;
-  }
-
-  private void keepOwn(UserEvent event, SerfEffects out) {
-    long now = ground.door().now();
+  /** Keeps an event that this peer sends, and moves the clock past it. */
+  void keepOwn(long now, UserEvent event, SerfEffects out) {
     Entry entry = keep(now, event.time(), event.name(), event.payload(), event.id(), out);
     if (entry != null) {
       entry.sentAt = now;
@@ -150,11 +105,22 @@ final class UserEvents {
     boolean known = joinedAt >= 0 && ourTime > 1 && groupTime - ourTime <= MOST_OVERTAKEN;
     advance(now, out);
     if (joinedAt < 0) {
-      joinedAt = now;
+      // A member that has heard of the join may have sent an event before its response arrived.
+      joinedAt = announcedAt < 0 ? now : announcedAt;
+      announcedAt = -1;
       metAt = now;
     }
     if (now - joinedAt < NEWCOMER_MILLIS && !known) {
       minTime = Math.max(minTime, groupTime);
+    }
+  }
+
+  /** Called after every input. */
+  void inputEnded(long now) {
+    if (joinedAt >= 0 || !ground.door().accompanied()) {
+      announcedAt = -1;
+    } else if (announcedAt < 0) {
+      announcedAt = now;
     }
   }
 
@@ -173,16 +139,10 @@ final class UserEvents {
     missed.beginAt(clock.time());
   }
 
-  /** We know where the clock of our group stands: what waited can be sent. */
-  void joined(SerfEffects out) {
-    // An agent passes over what is older than its own join: the time is given when they are sent.
-    waiting.forEach(early -> outbox.add(early, this::keepOwn, out));
-    waiting.clear();
-  }
-
   /** The clock was set forward by so much: no event is older for that, nor are we. */
   void clockSet(long by) {
     joinedAt += joinedAt < 0 ? 0 : by;
+    announcedAt += announcedAt < 0 ? 0 : by;
     metAt += by;
     buffer.clockSet(by);
     missed.clockSet(by);
@@ -194,15 +154,17 @@ final class UserEvents {
   }
 
   /**
-   * Handles a gossiped event, and returns whether to pass it on. A peer that has met only another
-   * new one holds it until its other joins end, or it would deliver events from before its start.
+   * Handles a gossiped event, and returns whether to pass it on. A peer that is joining, or has met
+   * only another new one, holds it until its joins end. It cannot tell yet whether the event is
+   * from before its start.
    */
   boolean gossiped(long now, UserEvent event, SerfEffects out) {
-    if (!awaitsHistory(now)) {
+    boolean joining = announcedAt >= 0 && now - announcedAt < MEETING_MILLIS;
+    if (!joining && !awaitsHistory(now)) {
       return received(now, event, out);
     }
     // It is not remembered yet, because an exchange would pass it to the other new peer as news.
-    if (onHold.size() < MAX_WAITING && onHold.add(event)) {
+    if (onHold.size() < MAX_ON_HOLD && onHold.add(event)) {
       out.wakeAfter(HOLD_MILLIS, new SerfWakeup.EventHeld(event));
     }
     return false;
@@ -230,9 +192,13 @@ final class UserEvents {
     if (event.time() < minTime - EventBuffer.WINDOW) {
       return false;
     }
+    // It is not kept before the join, so that a repair brings it again with its age.
+    if (ground.door().seeking()) {
+      clock.witness(event.time());
+      return false;
+    }
     Entry heard = keep(now, event.time(), event.name(), event.payload(), event.id(), out);
-    // Until a group has told us its events we cannot tell old from new; news are gossiped again.
-    if (heard == null || heard.delivered || old(heard) || ground.door().seeking()) {
+    if (heard == null || heard.delivered || old(heard)) {
       return false;
     }
     heard.sentAt = now;
@@ -255,10 +221,12 @@ final class UserEvents {
     }
     boolean aged = event.ageMillis() != Event.UNKNOWN_AGE;
     long tenure = joinedAt < 0 ? 0 : now - joinedAt;
-    boolean since = aged ? event.ageMillis() < tenure : joinedAt >= 0 && lamport >= minTime;
+    // An age leaves out the time in transit, which can be a whole pause. The highest is the best.
+    long age = Math.max(event.ageMillis(), heard.withAge(now).ageMillis());
+    boolean since = aged ? age < tenure : joinedAt >= 0 && lamport >= minTime;
     heard.beforeJoin = !aged && !since;
     if (aged || since) {
-      heard.sentAt = now - Math.max(0, event.ageMillis());
+      heard.sentAt = now - Math.max(0, age);
     }
     if (since || ground.config().replayEvents()) {
       heard.delivered = true;
@@ -283,7 +251,8 @@ final class UserEvents {
   }
 
   /** What is held of an event now; {@code null} if it is too old, or one too many. */
-  private Entry keep(long now, long lamport, String name, Bytes payload, EventId id, SerfEffects out) {
+  private Entry keep(
+      long now, long lamport, String name, Bytes payload, EventId id, SerfEffects out) {
     if (!clock.witness(lamport)) {
       return null;
     }

@@ -31,7 +31,8 @@ public final class SimMessages {
 
   /** Sends to all others of whom the members of a channel are given it. */
   public void toChannel(String channel, Bytes payload) {
-    peer.input(() -> peer.peer().sendToChannel(peer.now(), payload, channel, peer.effects()));
+    peer.input(
+        () -> peer.peer().sendToChannel(peer.now(), payload, channel, () -> {}, peer.effects()));
   }
 
   void delivered(String origin, Bytes payload) {

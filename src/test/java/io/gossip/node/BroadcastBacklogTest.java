@@ -8,7 +8,6 @@ import io.gossip.Slow;
 import io.gossip.bus.NotDeliveredException;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberState;
-import io.gossip.protocol.queue.Lanes;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
@@ -21,8 +20,8 @@ import org.junit.jupiter.api.Timeout;
 @Slow
 @Timeout(90)
 class BroadcastBacklogTest {
-  /** The most events that leave the queue before the next timer. */
-  private static final int SENT_AT_ONCE = 512;
+  /** Far more than the queue holds and the pace sends meanwhile. */
+  private static final int BURST = 20_000;
 
   private final LoopbackPeers peers = new LoopbackPeers();
 
@@ -57,14 +56,12 @@ class BroadcastBacklogTest {
         assertThrows(NotDeliveredException.class, () -> burst.await(60, SECONDS)).failureCode());
   }
 
-  /** Sends from the peer's event loop, so that no gossip round can run in between. */
+  /** Sends from the peer's event loop, so that no timer can run in between. */
   private static Future<?> burst(GossipVerticle peer, Function<NodeCommands, Future<?>> send) {
     GossipNode node = peer.node();
     return node.call(
         running ->
             Future.join(
-                IntStream.rangeClosed(0, Lanes.MAX_DEPTH + SENT_AT_ONCE)
-                    .mapToObj(i -> send.apply(node.commands()))
-                    .toList()));
+                IntStream.range(0, BURST).mapToObj(i -> send.apply(node.commands())).toList()));
   }
 }

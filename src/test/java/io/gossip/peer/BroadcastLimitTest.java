@@ -30,10 +30,11 @@ class BroadcastLimitTest {
     PeerEffects out = new SilentEffects();
     peer.start(1_000, out);
 
-    peer.sendToChannel(1_000, Bytes.wrap(new byte[documented]), channel, out);
+    peer.sendToChannel(1_000, Bytes.wrap(new byte[documented]), channel, () -> {}, out);
     Bytes larger = Bytes.wrap(new byte[documented + 100]);
     LimitExceeded refused =
-        assertThrows(LimitExceeded.class, () -> peer.sendToChannel(1_000, larger, channel, out));
+        assertThrows(
+            LimitExceeded.class, () -> peer.sendToChannel(1_000, larger, channel, () -> {}, out));
     assertEquals(documented, refused.limit() / 100 * 100);
   }
 }

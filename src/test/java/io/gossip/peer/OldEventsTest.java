@@ -120,7 +120,8 @@ class OldEventsTest {
     PushPull answer = (PushPull) answers.get(0);
     SerfPushPull told = (SerfPushPull) serf.decode(answer.userState()).orElseThrow();
     Slot last = told.events().get(told.events().size() - 1);
-    assertEquals(new Event("deploy", Bytes.ofText("mine"), 2_000), last.events().get(0));
+    assertEquals(Bytes.ofText("mine"), last.events().get(0).payload());
+    assertEquals(2_000, last.events().get(0).ageMillis());
   }
 
   @Test

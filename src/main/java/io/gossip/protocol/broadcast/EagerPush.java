@@ -8,6 +8,7 @@ import io.gossip.message.Notice;
 import io.gossip.message.Repair;
 import io.gossip.message.Wave;
 import io.gossip.protocol.Effects;
+import io.gossip.protocol.Lane;
 import io.gossip.protocol.Wakeup;
 import io.gossip.protocol.context.Contacts;
 import io.gossip.protocol.context.Packer;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,8 +43,8 @@ public final class EagerPush {
   private final SwimContext context;
   private final Streams streams;
   private final WavePacker packer;
-  private final Backlog backlog;
-  private final EventPace eventPace;
+  private final Pace eventPace;
+  private final Pace messagePace;
   private final List<Held> held = new ArrayList<>();
   private long flushedAt = Long.MIN_VALUE;
   private boolean scheduled;
@@ -55,32 +57,30 @@ public final class EagerPush {
     this.context = context;
     this.streams = streams;
     this.packer = new WavePacker(context, contacts);
-    this.backlog = new Backlog(context, packer);
     this.eventPace = new EventPace(context, packer);
+    this.messagePace = new MessagePace(context, packer);
   }
 
-  /** Reserves room for one of this peer's user events, and returns false if it has to wait. */
-  public boolean admit(long now, Encoded event) {
-    return context.others() == 0 || eventPace.admit(now, event);
+  /** Reserves room for one of the application's broadcasts, and returns false if it must wait. */
+  public boolean admit(long now, Lane lane, Encoded broadcast) {
+    return context.rumours().roomForFresh() && pace(lane).admit(now, broadcast);
   }
 
   /** The time after which {@link #admit} should be tried again, in milliseconds. */
-  public long eventDelay(long now) {
-    return eventPace.delay(now);
+  public long admitDelay(long now, Lane lane) {
+    return pace(lane).delay(now);
   }
 
-  /** Sends a message of the application after its earlier ones, within the packet budget. */
-  public void enqueue(Encoded message) {
-    backlog.add(message);
+  /** Sends the admitted broadcasts. Other updates may have to wait for the budget. */
+  public void sendAdmitted(long now, Lane lane, Effects out) {
+    pace(lane).sent(now);
+    Predicate<Heard> inLane =
+        lane == Lane.EVENT ? Heard::event : heard -> heard.rumour.message() instanceof Notice;
+    send(now, context.rumours().takeFresh(inLane), out);
   }
 
-  /** The number of messages that wait for the packet budget. */
-  public int enqueued() {
-    return backlog.size();
-  }
-
-  private boolean hasUpdates() {
-    return context.rumours().anyFresh() || backlog.size() > 0;
+  private Pace pace(Lane lane) {
+    return lane == Lane.EVENT ? eventPace : messagePace;
   }
 
   /** Forwards held waves and schedules new updates. Called after every input. */
@@ -88,7 +88,7 @@ public final class EagerPush {
     if (!held.isEmpty() && !joining()) {
       release(now, out);
     }
-    if (hasUpdates() && !scheduled) {
+    if (context.rumours().anyFresh() && !scheduled) {
       scheduled = true;
       out.wakeAfter(Math.max(1, delay(now)), new Wakeup.RumoursDue());
     }
@@ -98,7 +98,7 @@ public final class EagerPush {
    * Sends new updates without waiting for the timer, unless they have to wait for another reason.
    */
   public void sendIfIdle(long now, Effects out) {
-    if (hasUpdates() && !scheduled && delay(now) == 0) {
+    if (context.rumours().anyFresh() && !scheduled && delay(now) == 0) {
       due(now, out);
     }
   }
@@ -107,9 +107,10 @@ public final class EagerPush {
   public void due(long now, Effects out) {
     scheduled = false;
     flushedAt = now;
-    backlog.release(now);
-    eventPace.sent();
-    List<Heard> fresh = context.rumours().takeFresh();
+    send(now, context.rumours().takeFresh(heard -> true), out);
+  }
+
+  private void send(long now, List<Heard> fresh, Effects out) {
     if (context.others() == 0) {
       return;
     }
@@ -131,8 +132,7 @@ public final class EagerPush {
         flushedAt == Long.MIN_VALUE ? 0 : Math.max(0, flushedAt + COALESCE_MILLIS - now);
     long refilled = context.budget().millisUntil(now, Math.min(context.others(), context.fanOut()));
     long tick = Math.max(context.config().gossip().intervalMillis(), COALESCE_MILLIS);
-    long paced = context.rumours().anyFresh() ? 0 : backlog.delay(now);
-    return Math.min(Math.max(Math.max(coalesced, refilled), paced), tick);
+    return Math.min(Math.max(coalesced, refilled), tick);
   }
 
   /**

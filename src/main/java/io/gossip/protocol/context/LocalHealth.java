@@ -231,6 +231,11 @@ public final class LocalHealth {
     return doubt.heardAt();
   }
 
+  /** The time of the last {@link #contactConfirmed}; {@link Long#MIN_VALUE} for never. */
+  public long contactAt() {
+    return doubt.answeredAt();
+  }
+
   /** Whether nothing has been received for the duration of the longest suspicion. */
   public boolean alone(long now) {
     return doubt.alone(now, longestSuspicionMillis());

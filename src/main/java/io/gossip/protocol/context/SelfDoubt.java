@@ -112,6 +112,10 @@ final class SelfDoubt {
     return 3 * config.probing().intervalMillis() / 2;
   }
 
+  long answeredAt() {
+    return answeredAt;
+  }
+
   long heardAt() {
     return heardAt;
   }

@@ -169,14 +169,15 @@ public final class SwimContext {
     rumours.tellLatest(now, queue, name, encoded);
   }
 
-  /** Queues a message of the upper layer. */
-  public void broadcast(Lane lane, Encoded message) {
+  /** Queues a message of the upper layer, and returns its key in the lane. */
+  public String broadcast(Lane lane, Encoded message) {
     String key = lanes.add(lane, message);
     if (lane == Lane.EVENT) {
       rumours.tellEvent(now, lanes.queue(lane), key, message);
     } else {
       rumours.tell(now, lanes.queue(lane), key, message);
     }
+    return key;
   }
 
   /** Queues a shared state update, replacing an older one of the same name. */

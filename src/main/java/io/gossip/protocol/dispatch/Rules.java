@@ -125,13 +125,7 @@ public final class Rules {
     rejoiner =
         new Rejoiner(core, streams, pushPulls, nameGuard, reconnector, previous, outcomes, seeds);
     seedWaits = new SeedWaits(core, contacts, deadRule);
-    leaver =
-        new Leaver(
-            core,
-            deadRule,
-            streams,
-            packer,
-            () -> core.layer().sending() || eagerPush.enqueued() > 0);
+    leaver = new Leaver(core, deadRule, streams, packer);
     server = new StreamServer(core, pushPulls, nameGuard, viewRepair, watches, contacts);
     client =
         new StreamClient(

@@ -31,7 +31,7 @@ public final class Leaver {
   private final Packer packer;
 
   /** Whether accepted events or messages are still queued. They would end with the process. */
-  private final BooleanSupplier sending;
+  private BooleanSupplier sending = () -> false;
 
   private final Map<Long, String> asked = new HashMap<>();
   private final Set<String> heard = new HashSet<>();
@@ -40,17 +40,16 @@ public final class Leaver {
   /** Of this run's leaves; the time of an earlier one may still run. */
   private long number;
 
-  public Leaver(
-      SwimContext core,
-      DeadRule deadRule,
-      Streams streams,
-      Packer packer,
-      BooleanSupplier sending) {
+  public Leaver(SwimContext core, DeadRule deadRule, Streams streams, Packer packer) {
     this.core = core;
     this.deadRule = deadRule;
     this.streams = streams;
     this.packer = packer;
-    this.sending = sending;
+  }
+
+  /** Keeps a leave from ending, until its timeout, while broadcasts are unsent. */
+  public void waitWhile(BooleanSupplier unsent) {
+    sending = unsent;
   }
 
   public void start(long now, Effects out) {

@@ -89,6 +89,12 @@ public final class BroadcastQueue {
     return tiers.isEmpty() ? 0 : tiers.get(0).count;
   }
 
+  /** Whether a message is queued, and has not been sent once. */
+  public boolean unsent(String key) {
+    Item item = byKey.get(key);
+    return item != null && item.transmits == 0;
+  }
+
   public boolean isEmpty() {
     return byKey.isEmpty();
   }

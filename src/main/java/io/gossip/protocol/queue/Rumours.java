@@ -98,7 +98,7 @@ public final class Rumours {
     toBeTold(item);
     if (item.id == passing) {
       passedOn = true;
-    } else if (!unhurried && fresh.size() < MAX_HEARD) {
+    } else if (!unhurried && roomForFresh()) {
       fresh.add(item);
     }
     return item;
@@ -218,19 +218,25 @@ public final class Rumours {
     return false;
   }
 
+  /** Whether a new update would be part of the next send. */
+  public boolean roomForFresh() {
+    return fresh.size() < MAX_HEARD;
+  }
+
   public boolean anyFresh() {
     return !fresh.isEmpty();
   }
 
-  /** All that nobody has been told yet, the oldest first; from now on they count as told. */
-  public List<Heard> takeFresh() {
+  /** Those that nobody has been told yet, the oldest first; from now on they count as told. */
+  public List<Heard> takeFresh(Predicate<Heard> selected) {
     List<Heard> taken = new ArrayList<>(fresh.size());
+    List<Heard> rest = new ArrayList<>();
     for (Heard item : fresh) {
       if (!item.outdated) {
-        taken.add(item);
+        (selected.test(item) ? taken : rest).add(item);
       }
     }
-    fresh = new ArrayList<>();
+    fresh = rest;
     return taken;
   }
 

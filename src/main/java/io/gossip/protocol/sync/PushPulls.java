@@ -105,6 +105,18 @@ public final class PushPulls {
     }
   }
 
+  /** Starts an exchange with up to so many alive members, and returns the streams' tokens. */
+  public List<Long> exchangeWith(int members, Effects out) {
+    PushPull request = request(false);
+    List<Long> tokens = new ArrayList<>();
+    Entry self = core.self().entry();
+    for (Entry other :
+        core.members().pickAtLeastOne(members, each -> each.is(ALIVE) && each != self)) {
+      tokens.add(streams.open(Streams.Purpose.PUSH_PULL, other.address(), request, out));
+    }
+    return tokens;
+  }
+
   /**
    * Whose view can be compared by digests is asked for all of it so rarely that the whole group
    * does so about once in the full interval: what a peer sends must not grow with the group.

@@ -141,6 +141,11 @@ public final class Reconnector {
     }
   }
 
+  /** Whether a ping over TCP waits for its response. */
+  boolean pinging() {
+    return !tcpPings.isEmpty();
+  }
+
   /** The larger the cluster, the less often each peer has to try. */
   private boolean takesTurn(int stored) {
     int lost = stored + failedCount();

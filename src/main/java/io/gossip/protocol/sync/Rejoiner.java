@@ -64,6 +64,7 @@ public final class Rejoiner implements NameGuard.Attempts {
   private final SeedOutcomes outcomes;
   private final ClusterSearch search;
   private final SeedPings pings;
+  private final FirstAttempts firstAttempts = new FirstAttempts();
   private final List<String> seeds;
 
   /** The seeds that resolve only to this peer. */
@@ -130,6 +131,11 @@ public final class Rejoiner implements NameGuard.Attempts {
     return candidates && !context.self().merged();
   }
 
+  /** Whether the first round since the start or the rejoin still waits for a result. */
+  public boolean firstAttempts() {
+    return firstAttempts.inProgress();
+  }
+
   public ClusterSearch search() {
     return search;
   }
@@ -143,6 +149,7 @@ public final class Rejoiner implements NameGuard.Attempts {
 
   private void restartRounds(Effects out) {
     seekingSince = Math.max(context.self().startedAt(), context.now());
+    firstAttempts.start(seekingSince, seeds);
     pauseMillis = context.config().repair().rejoinMinMillis();
     failedBefore = context.members().count(MemberState.DEAD);
     out.wakeAfter(0, new Wakeup.RejoinDue(++round));
@@ -172,6 +179,8 @@ public final class Rejoiner implements NameGuard.Attempts {
     }
     search.update();
     dialQueued(out);
+    firstAttempts.update(
+        context.now(), () -> reconnector.pinging() || streams.dialed().findAny().isPresent());
     int dead = context.members().count(MemberState.DEAD);
     long min = context.config().repair().rejoinMinMillis();
     if (dead > failedBefore) {
@@ -276,6 +285,7 @@ public final class Rejoiner implements NameGuard.Attempts {
     if (guard.late(wakeup, this, out) || wakeup != round || context.self().leaving()) {
       return;
     }
+    firstAttempts.roundBegun();
     if (early && !seeking()) {
       early = false;
       schedule(out);
@@ -317,6 +327,7 @@ public final class Rejoiner implements NameGuard.Attempts {
 
   /** Joins all addresses of a seed concurrently, except those of present members. */
   public void resolved(String seed, List<MemberAddress> addresses, Effects out) {
+    firstAttempts.resolved(seed);
     if (context.self().leaving()) {
       return;
     }

@@ -31,6 +31,7 @@ class PacedBroadcastTest {
   private final RecordedEffects out = peer.out;
   private final LayerDoor door = peer.layerDoor();
   private final EagerPush push = peer.rules.eagerPush();
+  private long offered;
 
   /** Unlike {@link Fixture#ours}, this also updates the table's count of foreign members. */
   private void addPeers(int count) {
@@ -44,11 +45,19 @@ class PacedBroadcastTest {
     return new Notice(id, "self", true, Bytes.EMPTY);
   }
 
-  /** Enqueues messages that need a packet each. */
-  private void enqueue(int count) {
-    for (int id = 1; id <= count; id++) {
-      push.enqueue(new Encoded(notice(id), new byte[700]));
+  /** Offers messages that need a packet each until one is refused, and sends those before it. */
+  private void send(long now, int most) {
+    door.at(now);
+    for (int i = 0; i < most; i++) {
+      Notice notice = new Notice(offered + 1, "self", true, Bytes.EMPTY);
+      Encoded message = new Encoded(notice, new byte[700]);
+      if (!push.admit(now, Lane.NOTICE, message)) {
+        break;
+      }
+      peer.core.broadcast(Lane.NOTICE, message);
+      offered++;
     }
+    door.sendOffered(Lane.NOTICE, out);
   }
 
   private List<Long> sent() {
@@ -59,77 +68,71 @@ class PacedBroadcastTest {
         .toList();
   }
 
-  private void assertNextSendAfter(long millis, long now) {
-    push.settle(now, out);
-    assertEquals(List.of(new RecordedEffects.Delay(millis, new Wakeup.RumoursDue())), out.wakeups);
-  }
-
   @Test
   void aBurstContinuesAsTheBudgetRefills() {
     addPeers(2);
-    enqueue(8);
-    push.due(peer.now, out);
+    send(peer.now, 8);
     assertEquals(List.of(1L, 2L, 3L, 4L, 5L), sent());
-    assertNextSendAfter(40, peer.now);
+    assertEquals(40, door.offerDelay(Lane.NOTICE));
     out.clear();
-    push.due(peer.now + 20, out);
-    assertEquals(3, push.enqueued());
-    push.due(peer.now + 80, out);
+    send(peer.now + 20, 3);
+    assertEquals(List.of(), sent());
+    send(peer.now + 80, 3);
     assertEquals(List.of(6L, 7L), sent());
   }
 
   @Test
   void theNextPacketWaitsUntilAllItsCopiesFitTheBudget() {
     addPeers(8);
-    enqueue(2);
-    push.due(peer.now, out);
+    send(peer.now, 2);
     assertEquals(8, out.packets.size());
-    assertNextSendAfter(120, peer.now);
+    assertEquals(120, door.offerDelay(Lane.NOTICE));
   }
 
   @Test
   void aForeignMemberReservesPartOfTheBudget() {
     addPeers(1);
     peer.add("serf", SECOND, ALIVE, 1, Bytes.EMPTY);
-    enqueue(8);
-    push.due(peer.now, out);
+    send(peer.now, 8);
     assertEquals(List.of(1L), sent());
   }
 
   @Test
   void aMessageIsKeptForRepairFromTheTimeItIsSent() {
     addPeers(1);
-    enqueue(1);
-    push.due(peer.now, out);
+    send(peer.now, 1);
     assertTrue(peer.core.rumours().any(peer.now + 30_000, heard -> true));
     assertFalse(peer.core.rumours().any(peer.now + 30_001, heard -> true));
   }
 
   @Test
-  void anIdlePeerSendsAtOnceAndThenCoalescesForThreeMilliseconds() {
+  void theFurtherMessagesOfAMillisecondWaitForTheNext() {
     addPeers(1);
-    door.broadcastPaced(notice(1));
-    door.sendIfIdle(peer.now, out);
-    door.broadcastPaced(notice(2));
-    door.sendIfIdle(peer.now + 1, out);
+    door.at(peer.now);
+    assertTrue(door.offer(Lane.NOTICE, notice(1)).isPresent());
+    door.sendOffered(Lane.NOTICE, out);
+
     assertEquals(List.of(1L), sent());
-    assertNextSendAfter(2, peer.now + 1);
+    assertFalse(door.offer(Lane.NOTICE, notice(2)).isPresent());
+    assertEquals(1, door.offerDelay(Lane.NOTICE));
+  }
+
+  @Test
+  void anIdlePeerSendsAnUpdateAtOnceAndThenCoalescesForThreeMilliseconds() {
+    addPeers(1);
+    door.broadcast(notice(1));
+    door.sendIfIdle(peer.now, out);
+    door.broadcast(notice(2));
+    door.sendIfIdle(peer.now + 1, out);
+    push.settle(peer.now + 1, out);
+
+    assertEquals(List.of(1L), sent());
+    assertEquals(List.of(new RecordedEffects.Delay(2, new Wakeup.RumoursDue())), out.wakeups);
   }
 
   @Test
   void aMessageIsDroppedIfNoPeerCouldReceiveIt() {
-    door.broadcastPaced(notice(1));
-    assertEquals(0, push.enqueued());
+    assertTrue(door.offer(Lane.NOTICE, notice(1)).orElseThrow().getAsBoolean());
     assertTrue(peer.core.queuesEmpty());
-  }
-
-  @Test
-  void aFullBacklogBlocksOnlyNotices() {
-    addPeers(1);
-    enqueue(4_095);
-    assertFalse(door.full(Lane.NOTICE));
-    door.broadcastPaced(notice(4_096));
-    assertTrue(door.full(Lane.NOTICE));
-    assertFalse(door.full(Lane.EVENT));
   }
 }

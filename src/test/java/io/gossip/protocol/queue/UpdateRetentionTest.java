@@ -91,7 +91,7 @@ class UpdateRetentionTest {
     for (int i = 0; i < 4_100; i++) {
       burst.add(add(0, i));
     }
-    assertEquals(1_024, updates.takeFresh().size());
+    assertEquals(1_024, updates.takeFresh(any -> true).size());
     assertTrue(updates.any(0, burst.get(4_000)::equals));
   }
 

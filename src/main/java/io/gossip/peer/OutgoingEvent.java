@@ -1,0 +1,40 @@
+package io.gossip.peer;
+
+import io.gossip.message.serf.UserEvent;
+import io.gossip.serf.EventSender;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/** A user event in the {@link Outbox}. Its own application receives it when the call succeeds. */
+@NullMarked
+final class OutgoingEvent implements Outbox.Broadcast {
+  private final EventSender sender;
+  private final Consumer<UserEvent> succeeded;
+  private UserEvent event;
+
+  OutgoingEvent(EventSender sender, UserEvent draft, Consumer<UserEvent> succeeded) {
+    this.sender = sender;
+    this.event = draft;
+    this.succeeded = succeeded;
+  }
+
+  @Override
+  public int size() {
+    return event.name().length() + event.payload().length();
+  }
+
+  @Override
+  public Optional<BooleanSupplier> offer(long now, Door out) {
+    Optional<EventSender.Accepted> accepted = sender.offer(now, event, out);
+    accepted.ifPresent(result -> event = result.event());
+    return accepted.map(EventSender.Accepted::sent);
+  }
+
+  @Override
+  public void succeed(Door out) {
+    out.event(event);
+    succeeded.accept(event);
+  }
+}
