@@ -1,0 +1,32 @@
+package io.gossip.sim;
+
+import io.gossip.LongSimulation;
+import io.gossip.Seeds;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Events arrive and values stay, through starts, pauses, cuts, stops and deployments. */
+@LongSimulation
+class LifecycleTest {
+  static LongStream seeds() {
+    return Seeds.stream(50);
+  }
+
+  private static List<LifecycleWorkload> workloads(Simulation sim) {
+    return List.of(new EventCalls(sim), new MessageCalls(sim));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void whatACallAcceptsIsDone(long seed) {
+    Lifecycle lifecycle = new Lifecycle(seed);
+    try {
+      lifecycle.run(workloads(lifecycle.sim()));
+    } catch (AssertionError e) {
+      throw new AssertionError(
+          "seed " + seed + ": " + e.getMessage() + "\n" + lifecycle.story(), e);
+    }
+  }
+}
