@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.Problem;
+import io.gossip.message.serf.EventId;
 import io.gossip.message.serf.UserEvent;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.wire.SerfCodec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exactly the events that a peer never received are counted as missed. */
@@ -68,6 +70,66 @@ class MissedEventsTest {
     }
     assertEquals(700, other.heard().size());
     assertEquals(1, other.peer().missedEvents());
+  }
+
+  /** The other side's events fill the Lamport times of those that a member lacks. */
+  @ParameterizedTest(name = "{0} and {1} events")
+  @CsvSource({"6000,200", "3000,3000", "600,1"})
+  void eachSideOfAPartitionCountsWhatItLacks(int ofMajority, int ofMinority) {
+    sim.startGroup(5);
+    sim.runFor(90_000);
+    sim.partition(List.of("peer-3", "peer-4"));
+    send(sim.peer("peer-0"), ofMajority / 2);
+    send(sim.peer("peer-1"), ofMajority / 2);
+    send(sim.peer("peer-4"), ofMinority);
+    sim.runFor(40_000);
+    sim.heal();
+    sim.runFor(120_000);
+
+    for (SimPeer peer : sim.peers()) {
+      int lacking = ofMajority + ofMinority - peer.heard().size();
+      assertTrue(lacking > 0, peer.name());
+      assertEquals(lacking, peer.peer().missedEvents(), peer.name());
+    }
+  }
+
+  /** More senders than a peer remembers, as after many short jobs. */
+  @Test
+  void aSenderThatWasForgottenCausesNoReport() {
+    sim.startGroup(2);
+    sim.runFor(90_000);
+    SimPeer sender = sim.peer("peer-0");
+    send(sender, 10);
+    for (long time = 11; time < 2_000; time++) {
+      UserEvent event = new UserEvent(time, "job", Bytes.EMPTY, false, new EventId(time, time, 1));
+      sim.inject("peer-1", new SerfCodec().encode(event));
+      sim.runFor(20);
+    }
+    send(sender, 600);
+    sim.runFor(60_000);
+
+    for (SimPeer peer : sim.peers()) {
+      assertEquals(2_599, peer.heard().size());
+      assertEquals(0, peer.peer().missedEvents());
+    }
+  }
+
+  /** A Serf agent or a member of 0.8.0 may pass an event on without its ID. */
+  @Test
+  void aCopyWithoutAnIdFillsTheGapInItsSendersNumbers() {
+    sim.startGroup(2);
+    sim.runFor(90_000);
+    for (long time = 1; time <= 3; time++) {
+      EventId id = time == 2 ? EventId.NONE : new EventId(7, 1, time);
+      sim.inject(
+          "peer-1", new SerfCodec().encode(new UserEvent(time, "e", Bytes.EMPTY, false, id)));
+    }
+    sim.runFor(1_000);
+    send(sim.peer("peer-0"), 600);
+    sim.runFor(60_000);
+
+    assertEquals(603, sim.peer("peer-1").heard().size());
+    assertEquals(0, sim.peer("peer-1").peer().missedEvents());
   }
 
   @Test
