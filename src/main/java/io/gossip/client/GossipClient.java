@@ -286,8 +286,10 @@ public interface GossipClient {
    * Sends a user event to the {@link #onEvent onEvent} handlers of all members, including this
    * peer. Fails with TOO_LARGE if the name and payload exceed 1,024 bytes.
    *
-   * <p>In a burst, events wait in a queue, and the future completes when this one has been sent.
-   * The call fails with code 429 if the queue is full, and with 503 if the peer stops first.
+   * <p>The future completes when the event has been sent. Events wait in a queue during a burst,
+   * during the first attempts to join, and while the other members do not respond. The call fails
+   * with code 429 if the queue is full, and with 503 if the peer stops first. On a peer that has
+   * found no other member, it succeeds.
    *
    * @return the event as the members receive it
    */
@@ -529,8 +531,9 @@ public interface GossipClient {
   }
 
   /**
-   * Sends an opaque message to all other members. Delivery is best effort. Fails with TOO_LARGE if
-   * the message does not fit in a packet.
+   * Sends an opaque message to all other members. The future completes when it has been sent, and
+   * delivery is best effort. Fails with TOO_LARGE if the message does not fit in a packet, with
+   * code 429 if the queue is full, and with 503 if the peer stops first.
    *
    * <p>This call is for clusters with the {@code memberlist} dialect, which has no user events.
    * Otherwise use {@link #event(String, JsonObject)}.
