@@ -103,10 +103,10 @@ class OwnUpdatesTest {
   }
 
   @Test
-  void theQueueLengthCountsUpdatesEventsAndPacedMessages() {
+  void theQueueLengthCountsUpdatesEventsAndMessages() {
     swim.setMeta(driver.now, Bytes.ofText("tags"), out);
     swim.door().broadcast(Lane.EVENT, Bytes.ofText("event"));
-    swim.door().broadcastPaced(new Notice(1, "self", true, Bytes.EMPTY));
+    swim.door().offer(Lane.NOTICE, new Notice(1, "self", true, Bytes.EMPTY));
     assertEquals(3, swim.queued());
   }
 }
