@@ -58,6 +58,11 @@ final class ClockCheck {
     contactAt = Math.max(contactAt, door.contactAt());
   }
 
+  /** Whether this peer has been paused or cut off since its clock was last confirmed. */
+  boolean doubtful() {
+    return doubtful;
+  }
+
   /** Whether an event may be given its time. If not, this asks members for their clocks. */
   boolean current(long now, SerfEffects out) {
     if (door.others() == 0 || (!doubtful && !door.seeking())) {

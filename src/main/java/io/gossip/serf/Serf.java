@@ -113,7 +113,10 @@ public final class Serf implements Layer, DialectRules {
     MemberChange shown = change;
     switch (change.type()) {
       case JOIN, ALIVE -> {
-        if (change.type() == MemberEventType.JOIN && !intents.lost(name)) {
+        // Members that joined during a pause or a cut are no sign of another cluster.
+        if (change.type() == MemberEventType.JOIN
+            && !intents.lost(name)
+            && !clockCheck.doubtful()) {
           events.met(now);
         }
         // A refuted suspicion is no return: the intents of the member still hold.

@@ -213,6 +213,25 @@ class MissedEventsTest {
     }
   }
 
+  /** As in a rolling update. The further member is no sign of another cluster. */
+  @Test
+  void aNewMemberThatIsCutOffWhileAnotherJoinsCountsItsLoss() {
+    SimPeer sender = sim.start("sender");
+    sim.start("other", sender.address().toString());
+    sim.runFor(90_000);
+    SimPeer newcomer = sim.start("newcomer", sender.address().toString());
+    sim.runFor(2_000);
+    sim.partition(List.of("newcomer"));
+    sim.start("further", sender.address().toString());
+    send(sender, 2_000);
+    sim.runFor(30_000);
+    sim.heal();
+    sim.runFor(60_000);
+
+    assertEquals(WINDOW, newcomer.heard().size());
+    assertEquals(2_000 - WINDOW, newcomer.peer().missedEvents());
+  }
+
   @Test
   void eventsFromBeforeAJoinAreNotCounted() {
     SimPeer sender = sim.start("sender");
