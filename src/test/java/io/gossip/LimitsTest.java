@@ -104,6 +104,8 @@ class LimitsTest {
     "Unsent user events,serf.EventOutbox,MAX_BYTES,1024,KiB",
     "User events kept for repair,serf.EventBuffer,HISTORY_MILLIS,1000,s",
     "User events kept for repair,serf.EventBuffer,MAX_BYTES,1048576,MiB",
+    "Events and messages held during a start,node.Deliveries,MAX_HELD_BYTES,1048576,MiB",
+    "Events and messages held during a start,node.Deliveries,MAX_HOLD_SECONDS,1,s",
     "Maintenance window (`away`),bus.Requests,MAX_AWAY_MILLIS,86400000,days",
     "Query timeout,bus.QueryRequest,MAX_TIMEOUT_MILLIS,3600000,hour",
     "Query timeout,bus.internal.HttpRoute,MAX_WAIT_MILLIS,1000,s",

@@ -41,6 +41,11 @@ import org.jspecify.annotations.Nullable;
  * stopped, whether or not they have a share. After 10 s it leaves anyway, and so releases its
  * locks.
  *
+ * <p>User events and messages that arrive during {@code start} wait until the caller's continuation
+ * has run, so the handlers that it registers receive them. Register them before any further
+ * asynchronous step. A thread outside Vert.x that blocks for the result has no continuation, and
+ * must register its handlers first, with {@link GossipClient#create(Vertx)}.
+ *
  * <p>Thread-safe; futures complete on the caller's context.
  *
  * <h2>Membership events</h2>
@@ -179,7 +184,12 @@ public final class Gossip {
     SharedMembers members = SharedMembers.of(vertx);
     Share share = new Share(members);
     Future<String> opened = share.open(caller, () -> settings.apply(members, loader));
-    return whileDeployed(caller, opened).map(address -> new Gossip(vertx, share, address));
+    Future<Gossip> started =
+        whileDeployed(caller, opened).map(address -> new Gossip(vertx, share, address));
+    // The second switch queues behind the caller's continuation, which registers the handlers.
+    Contexts.after(caller, Contexts.after(caller, opened))
+        .onComplete(_ -> share.releaseDeliveries());
+    return started;
   }
 
   /** Creates a client of the member. */

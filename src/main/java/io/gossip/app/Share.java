@@ -17,6 +17,7 @@ final class Share {
   private final SharedMembers members;
   private @Nullable Future<Void> closed;
   private volatile Runnable removeHook = () -> {};
+  private volatile Runnable releaseDeliveries = () -> {};
 
   /** The member then still serves the verticles that are stopping, which may use this share. */
   private boolean endedWithVertx;
@@ -28,7 +29,10 @@ final class Share {
     this.members = members;
   }
 
-  /** Returns the event bus address of the member once it runs. */
+  /**
+   * Returns the event bus address of the member once it runs. The member holds its user events and
+   * messages until {@link #releaseDeliveries}.
+   */
   Future<String> open(Context owner, Supplier<Future<Configuration>> settings) {
     removeHook = Contexts.onEnd(owner, this::close);
     return members.call(
@@ -37,6 +41,10 @@ final class Share {
                 .get()
                 .compose(this::acquire)
                 .recover(cause -> close().transform(ended -> Future.failedFuture(cause))));
+  }
+
+  void releaseDeliveries() {
+    releaseDeliveries.run();
   }
 
   Future<GossipDashboard> dashboard() {
@@ -58,7 +66,12 @@ final class Share {
     if (closed == null) {
       endedWithVertx = members.closing();
       removeHook.run();
-      closed = members.call(() -> members.release(member));
+      closed =
+          members.call(
+              () -> {
+                releaseDeliveries(); // The continuation of an ended verticle may never run.
+                return members.release(member);
+              });
     }
     return closed;
   }
@@ -66,6 +79,7 @@ final class Share {
   private Future<String> acquire(Configuration configuration) {
     requireOpen();
     member = members.acquire(configuration);
+    releaseDeliveries = member.holdDeliveries();
     return member.started().map(configuration.address());
   }
 

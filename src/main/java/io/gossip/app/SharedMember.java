@@ -64,6 +64,11 @@ final class SharedMember {
     return started;
   }
 
+  /** Returns the action that releases the hold. */
+  Runnable holdDeliveries() {
+    return LocalMember.of(vertx, configuration.address()).deliveryHolds().hold();
+  }
+
   boolean ended() {
     return ended != null && ended.isComplete();
   }

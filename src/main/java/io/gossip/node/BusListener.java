@@ -38,13 +38,15 @@ final class BusListener implements NodeListener {
 
   private final LocalBus bus;
   private final Addresses addresses;
+  private final Deliveries deliveries;
   private final Sparing conflicts = new Sparing(CONFLICT_PAUSE_MILLIS);
   private final Sparing unusableLog = new Sparing(LOG_PAUSE_MILLIS);
   private final NodeCommands commands;
   private final LongSupplier clock;
   private final LongUnaryOperator onHost;
 
-  BusListener(LocalBus bus, Addresses addresses, GossipNode node) {
+  BusListener(LocalBus bus, Addresses addresses, GossipNode node, Deliveries deliveries) {
+    this.deliveries = deliveries;
     this.bus = bus;
     this.addresses = addresses;
     commands = node.commands();
@@ -60,7 +62,8 @@ final class BusListener implements NodeListener {
 
   @Override
   public void event(EventHeard event) {
-    bus.publish(addresses.events(), event.toJson());
+    deliveries.add(
+        addresses.events(), event::toJson, event.name().length() + event.payload().length());
   }
 
   /** Without a handler of that name, or with one that fails, nothing is answered. */
@@ -124,7 +127,7 @@ final class BusListener implements NodeListener {
   @Override
   public void delivered(MessageHeard message) {
     if (!ClusterMessage.is(message.payload())) {
-      bus.publish(addresses.messages(), message.toJson());
+      deliveries.add(addresses.messages(), message::toJson, message.payload().length());
     }
   }
 

@@ -74,6 +74,7 @@ final class BusService {
   private final GossipNode node;
   private final LocalMember member;
   private final DirectRequests direct;
+  private final Deliveries deliveries;
 
   private final List<MessageConsumer<?>> served = new ArrayList<>();
   private Runnable disconnect = () -> {};
@@ -94,11 +95,14 @@ final class BusService {
     this.cluster = new ClusterRequests(context, node);
     RequestMessages older = new RequestMessages(context, bus, addresses, node);
     this.direct = new DirectRequests(bus, addresses, node, older, member);
-    List.of(new BusListener(bus, addresses, node), recovery, cluster, older).forEach(node::listen);
+    this.deliveries = new Deliveries(context, member.deliveryHolds());
+    List.of(new BusListener(bus, addresses, node, deliveries), recovery, cluster, older)
+        .forEach(node::listen);
   }
 
   /** Registers the handlers, which reply with NOT_STARTED until the node has started. */
   Future<Void> open() {
+    deliveries.open();
     node.calls().serve(ServicesEndpoint.ENDPOINT, new ServicesEndpoint(member));
     for (Operation operation : Operation.values()) {
       Function<Object, Future<JsonObject>> handler = handler(operation);
@@ -121,6 +125,7 @@ final class BusService {
   }
 
   Future<Void> close() {
+    deliveries.close();
     disconnect.run();
     return Future.join(served.stream().map(MessageConsumer::unregister).toList()).mapEmpty();
   }

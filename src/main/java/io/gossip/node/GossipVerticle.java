@@ -157,8 +157,10 @@ public final class GossipVerticle extends VerticleBase {
   }
 
   private Future<Void> release() {
+    // The service publishes its last events before the store learns of the peer's end.
+    Future<Void> closed = service.close();
     detach.run();
-    return service.close();
+    return closed;
   }
 
   private SavedStateLoader memory(LocalBus bus, Addresses addresses) {

@@ -11,6 +11,7 @@ import io.gossip.bus.MessageHeard;
 import io.gossip.bus.NameConflict;
 import io.gossip.bus.PartitionJson;
 import io.gossip.bus.StateJson;
+import io.gossip.bus.internal.DeliveryHolds;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.PartitionNews;
@@ -44,7 +45,12 @@ class BusListenerTest {
           UserState.NONE,
           new MonotonicClock(() -> 7_000, nanos::get),
           new GossipVerticle.SocketAndTimer(vertx));
-  private final BusListener listener = new BusListener(bus, Addresses.DEFAULT, node);
+  private final BusListener listener =
+      new BusListener(
+          bus,
+          Addresses.DEFAULT,
+          node,
+          new Deliveries(vertx.getOrCreateContext(), new DeliveryHolds()));
 
   @AfterEach
   void close() throws Exception {

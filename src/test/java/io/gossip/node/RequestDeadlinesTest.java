@@ -8,6 +8,7 @@ import io.gossip.bus.Addresses;
 import io.gossip.bus.DirectRequest;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryHeard;
+import io.gossip.bus.internal.DeliveryHolds;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.member.Bytes;
 import io.gossip.serf.IncomingQuery;
@@ -42,7 +43,12 @@ class RequestDeadlinesTest {
 
   @Test
   void aQueryHandlerLearnsTheRemainingTime() throws Exception {
-    BusListener listener = new BusListener(bus, Addresses.DEFAULT, node);
+    BusListener listener =
+        new BusListener(
+            bus,
+            Addresses.DEFAULT,
+            node,
+            new Deliveries(manual.vertx.getOrCreateContext(), new DeliveryHolds()));
     listener.asked(new IncomingQuery(1, "job", Bytes.EMPTY, "a", ManualNode.START_MILLIS + 20_000));
     assertEquals(20_000, remainingMillis());
   }

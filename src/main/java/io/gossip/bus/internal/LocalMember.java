@@ -33,6 +33,7 @@ public final class LocalMember implements Shareable {
 
   private final Monitoring monitoring = new Monitoring();
   private final KeyChanges keyChanges = new KeyChanges();
+  private final DeliveryHolds deliveryHolds = new DeliveryHolds();
   private final Map<Vertx, LocalServices> services = new ConcurrentHashMap<>();
   private final Map<Vertx, Supplier<JsonObject>> stores = new ConcurrentHashMap<>();
   private final AtomicReference<@Nullable Peer> peer = new AtomicReference<>();
@@ -97,6 +98,10 @@ public final class LocalMember implements Shareable {
 
   public KeyChanges keyChanges() {
     return keyChanges;
+  }
+
+  public DeliveryHolds deliveryHolds() {
+    return deliveryHolds;
   }
 
   /** Returns a live view of the services in all Vert.x instances. */

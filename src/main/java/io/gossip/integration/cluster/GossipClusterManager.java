@@ -85,6 +85,9 @@ public final class GossipClusterManager implements ClusterManager {
   private volatile @Nullable ClusterNode node;
   private volatile @Nullable ManagedRelay relay;
 
+  /** User events and messages wait from the join until the relay can pass them on. */
+  private final Runnable releaseDeliveries = member.deliveryHolds().hold();
+
   /**
    * Reads the options from the file named by the system property {@code vertx.gossip.config}, or
    * from {@code vertx-gossip.json}, {@code .yaml} or {@code .yml} on the class path. Uses the
@@ -429,6 +432,7 @@ public final class GossipClusterManager implements ClusterManager {
               node().intercept(context, probe);
               starting
                   .startAfter(done::succeed)
+                  .onComplete(ended -> releaseDeliveries.run())
                   .onSuccess(ready -> node().startProbes(probe))
                   .onFailure(
                       cause -> startFailed(vertx, "Cannot relay the peer to the event bus", cause))
