@@ -32,6 +32,7 @@ import io.gossip.serf.Serf;
 import io.gossip.serf.SerfConfig;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -198,6 +199,11 @@ public final class Peer {
   /** Returns the last known run of each alive or suspect member, including this one. */
   public Map<String, Run> liveRuns() {
     return swim.door().liveRuns();
+  }
+
+  /** Returns the last known run of a member, if it is alive or suspect. */
+  public Optional<Run> liveRun(String name) {
+    return swim.door().liveRun(name);
   }
 
   /** What it says of itself at its start. */

@@ -383,14 +383,19 @@ public final class LayerDoor {
   public Map<String, Run> liveRuns() {
     Map<String, Run> runs = new HashMap<>();
     for (Entry entry : core.members().ring()) {
-      MemberState state = state(entry.name());
-      if (state == MemberState.ALIVE || state == MemberState.SUSPECT) {
-        runs.put(
-            entry.name(),
-            entry == core.self().entry() ? core.self().run() : entry.identity().run());
-      }
+      liveRun(entry.name()).ifPresent(run -> runs.put(entry.name(), run));
     }
     return runs;
+  }
+
+  /** Returns the last known run of a member, if it is alive or suspect. */
+  public Optional<Run> liveRun(String name) {
+    MemberState state = state(name);
+    if (state != MemberState.ALIVE && state != MemberState.SUSPECT) {
+      return Optional.empty();
+    }
+    Entry entry = core.members().get(name);
+    return Optional.of(entry == core.self().entry() ? core.self().run() : entry.identity().run());
   }
 
   /** The state of a member that is shown; {@code null} if it is not. */
