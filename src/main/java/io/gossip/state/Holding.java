@@ -312,6 +312,9 @@ final class Holding {
     if (old != null && !supersedes(held.version(), old, change)) {
       if (held.version().equals(old.version())) {
         store(old.confirmed());
+        if (old.remembered() && !old.tombstone()) {
+          out.set(owner, old.confirmed());
+        }
       }
       return false;
     }
