@@ -35,6 +35,8 @@ public interface StateClient {
   /**
    * Sets a key that describes this run of the peer, such as an open connection. The peer deletes it
    * when it leaves or restarts, even with a store, but not when the calling verticle is undeployed.
+   * A {@link GossipClient#rejoin rejoin} restores the key, unless it has expired or was deleted in
+   * the meantime.
    *
    * <p>The peer adds the fields {@code gossip.transient} and {@code gossip.run} to a copy of the
    * value. They count towards the limits of {@link #set(String, Object, long, String)} with 56
@@ -110,6 +112,10 @@ public interface StateClient {
   /** Returns a set that any peer can change. */
   SharedSet sharedSet(String name);
 
-  /** Registers a handler for entries that are subsequently set or removed. */
+  /**
+   * Registers a handler for entries that are subsequently set or removed. It receives a {@linkplain
+   * #setTransient transient key} as {@link #listLive} shows it: as removed when its owner fails or
+   * restarts, and as set when that owner returns without a restart.
+   */
   Registration onChange(Handler<StateEntry> handler);
 }

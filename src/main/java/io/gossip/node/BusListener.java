@@ -13,6 +13,7 @@ import io.gossip.bus.QueryHeard;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.StateJson;
+import io.gossip.bus.internal.StatePublisher;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
@@ -38,7 +39,9 @@ final class BusListener implements NodeListener {
 
   private final LocalBus bus;
   private final Addresses addresses;
+  private final GossipNode node;
   private final Deliveries deliveries;
+  private final StatePublisher state;
   private final Sparing conflicts = new Sparing(CONFLICT_PAUSE_MILLIS);
   private final Sparing unusableLog = new Sparing(LOG_PAUSE_MILLIS);
   private final NodeCommands commands;
@@ -49,6 +52,10 @@ final class BusListener implements NodeListener {
     this.deliveries = deliveries;
     this.bus = bus;
     this.addresses = addresses;
+    this.node = node;
+    state =
+        new StatePublisher(
+            node::isLive, entry -> bus.publish(addresses.state(), StateJson.encode(entry)));
     commands = node.commands();
     clock = node::now;
     onHost = node::onHost;
@@ -56,8 +63,8 @@ final class BusListener implements NodeListener {
 
   @Override
   public void changed(MemberEvent event) {
-    // GossipVerticle publishes these.
-
+    // GossipVerticle publishes the event. The view is complete only after the peer's input.
+    node.execute(_ -> state.memberChanged(event.member()));
   }
 
   @Override
@@ -138,7 +145,7 @@ final class BusListener implements NodeListener {
   @Override
   public void stateChanged(StateEntry entry) {
     if (!StateEntry.ofCluster(entry.key())) {
-      bus.publish(addresses.state(), StateJson.encode(entry));
+      state.stateChanged(entry);
     }
   }
 

@@ -342,12 +342,19 @@ final class BusService {
     Future<Optional<StateEntry>> last = node.state().get("", key);
     return node.state()
         .delete(key)
-        .compose(deleted -> last.map(found -> found.filter(entry -> deleted)))
-        .map(
+        .compose(
+            deleted ->
+                deleted
+                    ? last
+                    : Future.failedFuture(
+                        FailureCode.NOT_FOUND.failure("this peer has no key " + key)))
+        .compose(
             found ->
-                found.orElseThrow(
-                    () -> FailureCode.NOT_FOUND.failure("this peer has no key " + key)))
-        .compose(entry -> onceStored(persist(StateJson.encode(entry.deleted())), new JsonObject()));
+                found
+                    .map(entry -> persist(StateJson.encode(entry.deleted())))
+                    .map(write -> onceStored(write, new JsonObject()))
+                    // A leave has already deleted this transient key from the store.
+                    .orElseGet(() -> Future.succeededFuture(new JsonObject())));
   }
 
   private Future<JsonObject> getState(Object body) {

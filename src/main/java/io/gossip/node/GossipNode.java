@@ -14,6 +14,7 @@ import io.gossip.member.Dialect;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.Printable;
+import io.gossip.member.StateEntry;
 import io.gossip.message.Signer;
 import io.gossip.node.stats.MemberReport;
 import io.gossip.node.stats.MonotonicClock;
@@ -782,6 +783,11 @@ public final class GossipNode {
   /** Whether a member is known to be a vertx-gossip peer; on the node's context only. */
   boolean extended(String member) {
     return stage == Stage.RUNNING && peer.extended(member);
+  }
+
+  /** Whether the list of live entries includes this one; on the node's context only. */
+  boolean isLive(StateEntry entry) {
+    return stage == Stage.RUNNING && peer.isLive(entry);
   }
 
   /** Feeds a datagram as if it had come in; on the node's context only. */

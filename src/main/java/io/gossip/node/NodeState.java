@@ -2,7 +2,6 @@ package io.gossip.node;
 
 import io.gossip.bus.StateList;
 import io.gossip.bus.StateSetRequest;
-import io.gossip.bus.internal.TransientKeys;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
@@ -39,21 +38,7 @@ public final class NodeState {
   }
 
   Future<StateEntry> set(StateSetRequest request) {
-    return write(
-        running -> {
-          Bytes value =
-              request.isTransient()
-                  ? TransientKeys.mark(request.value(), running.run())
-                  : request.value();
-          return state(running)
-              .set(
-                  running.now(),
-                  request.key(),
-                  value,
-                  request.ttlMillis(),
-                  request.channel(),
-                  running.effects());
-        });
+    return write(running -> running.set(request));
   }
 
   /**
@@ -104,7 +89,7 @@ public final class NodeState {
 
   /** Deletes a key of this node. The result is false if the key does not exist. */
   public Future<Boolean> delete(String key) {
-    return write(running -> state(running).delete(running.now(), key, running.effects()));
+    return node.get(running -> running.delete(key));
   }
 
   /**

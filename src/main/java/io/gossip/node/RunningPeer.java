@@ -1,13 +1,16 @@
 package io.gossip.node;
 
 import io.gossip.bus.OthersAnswer;
+import io.gossip.bus.StateSetRequest;
 import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.bus.internal.PeerStatus;
+import io.gossip.bus.internal.SuspendedKeys;
 import io.gossip.bus.internal.TransientKeys;
 import io.gossip.member.Bytes;
 import io.gossip.member.Condition;
 import io.gossip.member.HostAndPort;
+import io.gossip.member.LimitExceeded;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
@@ -65,6 +68,7 @@ final class RunningPeer {
   private final String name;
   private final AvoidedMembers avoided;
   private final Monitoring monitoring;
+  private final SuspendedKeys suspended = new SuspendedKeys();
   private boolean rejoined;
   private boolean reportedUnsent;
 
@@ -278,6 +282,7 @@ final class RunningPeer {
         .begin(
             () -> {
               LOG.info("{} is leaving the cluster", Printable.of(name()));
+              suspended.suspend(name, peer.state().list(now()));
               deleteTransientKeys();
               peer.leave(now(), effects);
             });
@@ -308,7 +313,36 @@ final class RunningPeer {
       parts.leave().reset();
       peer.rejoin(now(), effects);
       rejoined = true;
+      suspended.resume(now(), this::restore);
     }
+  }
+
+  private void restore(String key, Bytes value, long ttlMillis, String channel) {
+    try {
+      peer.state().set(now(), key, value, ttlMillis, channel, effects);
+    } catch (LimitExceeded e) {
+      LOG.warn("Cannot restore the transient key {}: {}", Printable.of(key), e.getMessage());
+    }
+  }
+
+  StateEntry set(StateSetRequest request) {
+    Bytes value =
+        request.isTransient() ? TransientKeys.mark(request.value(), run) : request.value();
+    return peer.state()
+        .set(now(), request.key(), value, request.ttlMillis(), request.channel(), effects);
+  }
+
+  /** A peer that has left can delete only the keys that a rejoin would restore. */
+  boolean delete(String key) {
+    if (suspended.delete(key)) {
+      return true;
+    }
+    needPresent();
+    return peer.state().delete(now(), key, effects);
+  }
+
+  boolean isLive(StateEntry entry) {
+    return peer.liveRun(entry.peer()).filter(run -> StateSnapshot.isLive(entry, run)).isPresent();
   }
 
   List<String> route(Set<String> inUse, Set<String> avoiding) {

@@ -27,9 +27,11 @@ record StateSnapshot(StateList state, Map<String, Run> liveRuns) {
 
   private boolean isLive(StateEntry entry) {
     Run current = liveRuns.get(entry.peer());
-    if (current == null) {
-      return false;
-    }
+    return current != null && isLive(entry, current);
+  }
+
+  /** Whether the entry of a live member counts for that member's current run. */
+  static boolean isLive(StateEntry entry, Run current) {
     if (entry.stale() && TransientKeys.of(entry.peer(), List.of(entry)).contains(entry.key())) {
       return false; // Its owner may have deleted it while this peer was down.
     }

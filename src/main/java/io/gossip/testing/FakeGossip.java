@@ -147,10 +147,7 @@ public final class FakeGossip {
   public void restart() {
     peer.locked(
         () -> {
-          peer.members().restart();
-          peer.state().restart(SELF);
-          peer.keyed().removeServers();
-          peer.data().endRun();
+          peer.restart();
           return SELF;
         });
   }
@@ -163,9 +160,11 @@ public final class FakeGossip {
   public Member restart(String name) {
     return peer.locked(
         () -> {
-          Member restarted = peer.members().restart(name);
-          peer.state().deleteTransientKeys(name);
-          return restarted;
+          // First, or the keys of a failed member would return for a moment.
+          if (!name.equals(SELF)) {
+            peer.state().deleteTransientKeys(name);
+          }
+          return peer.members().restart(name);
         });
   }
 

@@ -33,6 +33,7 @@ final class FakeMembers {
   private final Map<String, Member> members = new LinkedHashMap<>();
   private final Consumer<JsonObject> publish;
   private final String self;
+  private Consumer<Member> follower = member -> {};
   private String run = newRun();
   private long seq;
   private int ports = FIRST_PORT;
@@ -54,6 +55,17 @@ final class FakeMembers {
 
   List<Member> present() {
     return members.values().stream().filter(member -> member.state().present()).toList();
+  }
+
+  /** Whether a member is alive or suspect. */
+  boolean live(String name) {
+    Member member = members.get(name);
+    return member != null && member.state().present() && member.state() != MemberState.LEAVING;
+  }
+
+  /** Sets a listener that is called after each event. */
+  void follow(Consumer<Member> listener) {
+    follower = listener;
   }
 
   Member self() {
@@ -187,6 +199,7 @@ final class FakeMembers {
     publish.accept(
         MemberJson.encode(
             new MemberEvent(run, ++seq, now(), type, member, counts(), reason, evidence)));
+    follower.accept(member);
   }
 
   private Member member(String name, Map<String, String> tags, long incarnation) {

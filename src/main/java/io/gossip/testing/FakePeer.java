@@ -42,6 +42,7 @@ import io.gossip.bus.internal.ServiceStats;
 import io.gossip.bus.internal.Shutdown.PeerSteps;
 import io.gossip.bus.internal.Shutdown.Reason;
 import io.gossip.bus.internal.SingletonMarker;
+import io.gossip.bus.internal.SuspendedKeys;
 import io.gossip.member.Bytes;
 import io.gossip.member.GoExpression;
 import io.gossip.member.LimitExceeded;
@@ -102,6 +103,7 @@ final class FakePeer {
   private final String self;
   private final FakeMembers members;
   private final FakeState state;
+  private final SuspendedKeys suspended = new SuspendedKeys();
   private final FakeRaft raft;
   private final FakeKeyed keyed;
   private final FakeData data;
@@ -123,7 +125,8 @@ final class FakePeer {
     this.addresses = addresses;
     this.self = self;
     this.members = new FakeMembers(self, event -> bus.publish(addresses.members(), event));
-    this.state = new FakeState(entry -> bus.publish(addresses.state(), entry));
+    this.state = new FakeState(members::live, entry -> bus.publish(addresses.state(), entry));
+    members.follow(state::memberChanged);
     this.raft = new FakeRaft(self, bus, addresses);
     this.keyed = new FakeKeyed(this, vertx, members, state);
     this.withdrawCalls = member().useFake(keyed);
@@ -176,7 +179,7 @@ final class FakePeer {
       case STATE_SET -> atomic(this::set);
       case STATE_DELETE -> atomic(this::delete);
       case STATE_GET -> atomic(this::get);
-      case STATE_LIST -> atomic(body -> state.list(body, members.present()).toJson());
+      case STATE_LIST -> atomic(body -> state.list(body).toJson());
       case CONSUMERS ->
           atomic(body -> ConsumersAnswer.of(StateRequests.consumers(body), List.of(), List.of()));
       case CLUSTER -> atomic(FakePeer::cluster);
@@ -213,6 +216,9 @@ final class FakePeer {
 
   private JsonObject delete(Object body) {
     String key = StateRequests.delete(body);
+    if (suspended.delete(key)) {
+      return new JsonObject();
+    }
     return here(
         () -> {
           if (!state.delete(self, key)) {
@@ -272,6 +278,15 @@ final class FakePeer {
 
   FakeState state() {
     return state;
+  }
+
+  /** Simulates a restart of this peer without a store. */
+  void restart() {
+    suspended.clear();
+    state.restart(self);
+    members.restart();
+    keyed.removeServers();
+    data.endRun();
   }
 
   EventHeard event(String name, Bytes payload, boolean coalesce) {
@@ -362,6 +377,7 @@ final class FakePeer {
             self, MemberEventType.UPDATE, MemberState.LEAVING, "announced a graceful leave");
       }
       members.state(self, MemberEventType.LEAVE, MemberState.LEFT, "left");
+      suspended.suspend(self, state.list().entries());
       state.deleteTransientKeys(self);
       data.endRun();
     }
@@ -371,6 +387,9 @@ final class FakePeer {
   private JsonObject rejoin() {
     if (!members.self().state().present()) {
       members.join(self, members.self().tags(), "came back");
+      suspended.resume(
+          System.currentTimeMillis(),
+          (key, value, ttl, channel) -> write(new StateSetRequest(key, value, ttl, channel)));
     }
     return new JsonObject();
   }
@@ -678,19 +697,23 @@ final class FakePeer {
         () -> {
           checkChannel(request.channel());
           checkChannels(request);
-          StateEntry entry = state.set(self, members.run(), request);
-          if (request.ttlMillis() > 0) {
-            vertx.setTimer(
-                request.ttlMillis(),
-                over ->
-                    locked(
-                        () -> {
-                          state.expire(entry);
-                          return entry;
-                        }));
-          }
-          return StateJson.encode(entry);
+          return StateJson.encode(write(request));
         });
+  }
+
+  private StateEntry write(StateSetRequest request) {
+    StateEntry entry = state.set(self, members.run(), request);
+    if (request.ttlMillis() > 0) {
+      vertx.setTimer(
+          request.ttlMillis(),
+          over ->
+              locked(
+                  () -> {
+                    state.expire(entry);
+                    return entry;
+                  }));
+    }
+    return entry;
   }
 
   private JsonObject get(Object body) {

@@ -4,26 +4,22 @@ import io.gossip.bus.StateJson;
 import io.gossip.bus.StateList;
 import io.gossip.bus.StateRequests;
 import io.gossip.bus.StateSetRequest;
-import io.gossip.bus.internal.KeyedAnnouncement;
-import io.gossip.bus.internal.SingletonMarker;
+import io.gossip.bus.internal.StatePublisher;
 import io.gossip.bus.internal.TransientKeys;
 import io.gossip.member.Bytes;
 import io.gossip.member.LimitExceeded;
 import io.gossip.member.Member;
-import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
-import io.gossip.singleton.Election;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /** The shared state of a fake cluster by owner, with the limits of a real one. */
 final class FakeState {
@@ -32,16 +28,21 @@ final class FakeState {
 
   private final Map<String, Map<String, StateEntry>> owners = new TreeMap<>();
   private final Map<String, StateVersion> versions = new TreeMap<>();
-  private final Consumer<JsonObject> publish;
+  private final Predicate<String> live;
+  private final StatePublisher publisher;
   private long generation = System.currentTimeMillis();
 
   /**
    * Starts without entries.
    *
+   * @param live whether a member is alive or suspect
    * @param publish receives each change
    */
-  FakeState(Consumer<JsonObject> publish) {
-    this.publish = publish;
+  FakeState(Predicate<String> live, Consumer<JsonObject> publish) {
+    this.live = live;
+    this.publisher =
+        new StatePublisher(
+            entry -> live.test(entry.peer()), entry -> publish.accept(StateJson.encode(entry)));
   }
 
   /**
@@ -64,7 +65,7 @@ final class FakeState {
             channel,
             false);
     keys.put(key, entry);
-    publish.accept(StateJson.encode(entry));
+    publisher.stateChanged(entry);
     return entry;
   }
 
@@ -82,15 +83,13 @@ final class FakeState {
   void deleteTransientKeys(String owner) {
     List<StateEntry> entries =
         owners.getOrDefault(owner, Map.of()).values().stream()
-            .filter(entry -> !ofLibrary(entry))
+            .filter(entry -> !TransientKeys.ofService(entry))
             .toList();
     TransientKeys.of(owner, entries).forEach(key -> delete(owner, key));
   }
 
-  private static boolean ofLibrary(StateEntry entry) {
-    return entry.key().startsWith(Election.PREFIX)
-        || SingletonMarker.of(entry).isPresent()
-        || KeyedAnnouncement.of(entry).isPresent();
+  void memberChanged(Member member) {
+    publisher.memberChanged(member);
   }
 
   Optional<StateEntry> get(String owner, String key) {
@@ -101,7 +100,7 @@ final class FakeState {
   boolean delete(String owner, String key) {
     StateEntry old = owners.getOrDefault(owner, new TreeMap<>()).remove(key);
     if (old != null) {
-      publish.accept(StateJson.encode(gone(old, next(owner))));
+      publisher.stateChanged(gone(old, next(owner)));
     }
     return old != null;
   }
@@ -122,6 +121,7 @@ final class FakeState {
 
   /** Simulates a restart without a store, in which a peer loses its own keys. */
   void restart(String owner) {
+    deleteTransientKeys(owner);
     generation = Math.max(generation + 1, System.currentTimeMillis());
     owners.remove(owner);
     versions.remove(owner);
@@ -134,20 +134,15 @@ final class FakeState {
   }
 
   /** Serves a request for a list. */
-  StateList list(Object body, List<Member> present) {
+  StateList list(Object body) {
     StateList asked = list().of(StateRequests.listing(body));
     if (!StateRequests.live(body)) {
       return asked;
     }
-    Set<String> live =
-        present.stream()
-            .filter(member -> member.state() != MemberState.LEAVING)
-            .map(Member::name)
-            .collect(Collectors.toSet());
     Map<String, StateVersion> liveOwners = new TreeMap<>(asked.peers());
-    liveOwners.keySet().retainAll(live);
+    liveOwners.keySet().removeIf(live.negate());
     return new StateList(
-        liveOwners, asked.entries().stream().filter(entry -> live.contains(entry.peer())).toList());
+        liveOwners, asked.entries().stream().filter(entry -> live.test(entry.peer())).toList());
   }
 
   private StateVersion next(String owner) {

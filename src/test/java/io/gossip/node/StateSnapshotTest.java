@@ -3,7 +3,12 @@ package io.gossip.node;
 import static io.gossip.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.bus.Addresses;
+import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.DeliveryHolds;
 import io.gossip.bus.internal.TransientKeys;
+import io.gossip.client.GossipClient;
+import io.gossip.harness.Poll;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
@@ -17,8 +22,11 @@ import io.gossip.message.StateDelta.OfOwner;
 import io.gossip.message.Suspect;
 import io.gossip.peer.Peer;
 import io.gossip.protocol.Identity;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The live state of member b, whose membership and state messages arrive in a chosen order. */
 @NullMarked
 class StateSnapshotTest {
+  private static final Poll POLL = new Poll(Duration.ofSeconds(30), 5);
   private static final String FIRST_RUN = "first";
   private static final String SECOND_RUN = "second";
   private static final Item PLAIN = item("plain", Bytes.ofText("1"), new StateVersion(5, 1));
@@ -35,12 +44,13 @@ class StateSnapshotTest {
   private static final Item BOB = item("bob", marked(SECOND_RUN), new StateVersion(6, 1));
 
   @RegisterExtension final ManualNode manual = new ManualNode();
+  private final Map<String, Boolean> followed = new ConcurrentHashMap<>();
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void restartHidesTransientKeysBeforeTheirDeletionArrives(boolean declaredFailed)
       throws Exception {
-    GossipNode node = manual.start();
+    GossipNode node = start();
     alive(node, 1, FIRST_RUN);
     state(PLAIN, ALICE);
     assertThat(live(node)).containsExactly("alice", "plain");
@@ -57,7 +67,7 @@ class StateSnapshotTest {
 
   @Test
   void lateCopyFromThePreviousRunIsHidden() throws Exception {
-    GossipNode node = manual.start();
+    GossipNode node = start();
     alive(node, 2, SECOND_RUN);
     state(PLAIN, ALICE);
     assertThat(live(node)).containsExactly("plain");
@@ -65,7 +75,7 @@ class StateSnapshotTest {
 
   @Test
   void keyThatOvertakesTheNewsOfItsRunIsListedAfterIt() throws Exception {
-    GossipNode node = manual.start();
+    GossipNode node = start();
     alive(node, 1, FIRST_RUN);
     state(PLAIN, BOB);
     alive(node, 2, SECOND_RUN);
@@ -74,7 +84,7 @@ class StateSnapshotTest {
 
   @Test
   void keysReturnWithARunThatWasWronglyDeclaredFailed() throws Exception {
-    GossipNode node = manual.start();
+    GossipNode node = start();
     alive(node, 1, FIRST_RUN);
     state(ALICE);
     manual.receive("b", new Suspect(1, "b", "c"));
@@ -87,14 +97,15 @@ class StateSnapshotTest {
 
   @Test
   void keysAreListedIfTheRunOfTheirOwnerIsUnknown() throws Exception {
-    GossipNode node = manual.start("b");
+    GossipNode node = start();
+    manual.join("b");
     state(ALICE);
     assertThat(live(node)).containsExactly("alice");
   }
 
   @Test
   void storedTransientKeyIsHiddenUntilItIsConfirmed() throws Exception {
-    GossipNode node = manual.create();
+    GossipNode node = create();
     await(node.start(new Remembered("a", 2, List.of(), List.of(stored(PLAIN), stored(ALICE)))));
     alive(node, 1, FIRST_RUN);
     assertThat(live(node)).containsExactly("plain");
@@ -125,8 +136,33 @@ class StateSnapshotTest {
             new OfOwner("b", StateVersion.ZERO, StateVersion.ZERO, latest, 0, List.of(items))));
   }
 
-  private static List<String> live(GossipNode node) throws Exception {
-    return await(node.state().snapshot()).live().entries().stream().map(StateEntry::key).toList();
+  private GossipNode create() {
+    GossipNode node = manual.create();
+    Addresses addresses = new Addresses("a");
+    Deliveries deliveries = new Deliveries(manual.vertx.getOrCreateContext(), new DeliveryHolds());
+    GossipClient.create(manual.vertx, "a")
+        .state()
+        .onChange(entry -> followed.put(entry.key(), !entry.gone()));
+    return node.listen(new BusListener(new LocalBus(manual.vertx), addresses, node, deliveries));
+  }
+
+  private GossipNode start() throws Exception {
+    GossipNode node = create();
+    await(node.start());
+    return node;
+  }
+
+  /** Lists the live keys, and checks that a follower has the same transient ones. */
+  private List<String> live(GossipNode node) throws Exception {
+    List<String> keys =
+        await(node.state().snapshot()).live().entries().stream().map(StateEntry::key).toList();
+    for (String key : List.of(ALICE.key(), BOB.key())) {
+      POLL.untilEqual(
+          "whether the follower has " + key,
+          keys.contains(key),
+          () -> followed.getOrDefault(key, false));
+    }
+    return keys;
   }
 
   private static Bytes marked(String run) {

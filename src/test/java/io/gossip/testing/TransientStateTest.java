@@ -4,19 +4,25 @@ import static io.gossip.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.Slow;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.StateJson;
 import io.gossip.client.GossipClient;
 import io.gossip.client.StateClient;
+import io.gossip.harness.Poll;
+import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
+import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Transient keys and the list of live entries, which a fake serves like a real peer. */
 @NullMarked
 class TransientStateTest {
+  private static final Poll POLL = new Poll(Duration.ofSeconds(30), 10);
   private static final String ADDRESS = "a";
   private static final JsonObject ALICE = JsonObject.of("user", "alice");
   private static final JsonObject MARKED = JsonObject.of("gossip.transient", true);
@@ -60,7 +67,7 @@ class TransientStateTest {
 
   @ParameterizedTest
   @EnumSource
-  void leaveDeletesOnlyTransientKeys(Kind kind) throws Exception {
+  void transientKeysAreGoneOnlyUntilTheRejoin(Kind kind) throws Exception {
     GossipClient client = start(kind);
     StateClient state = client.state();
     await(state.setTransient("online.1", ALICE));
@@ -71,9 +78,70 @@ class TransientStateTest {
 
     await(client.leave());
     assertThat(live(state, "")).isEmpty();
+    assertThat(await(state.list()).entries())
+        .extracting(StateEntry::key)
+        .contains("online.2", "other")
+        .doesNotContain("online.1");
     await(client.rejoin());
 
-    assertThat(live(state, "o")).containsExactly("online.2", "other");
+    assertThat(live(state, "o")).containsExactly("online.1", "online.2", "other");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void rejoinRestoresNoKeyThatWasDeletedOrHasExpired(Kind kind) throws Exception {
+    GossipClient client = start(kind);
+    StateClient state = client.state();
+    await(state.setTransient("k.closed", ALICE));
+    await(state.set("k.long", MARKED, 3_600_000, "ops"));
+    StateEntry brief = await(state.set("k.brief", MARKED, 300, ""));
+    await(client.leave());
+
+    await(state.delete("k.closed"));
+    assertThatThrownBy(() -> await(state.delete("k.closed"))).hasMessageContaining("rejoin first");
+    POLL.until(
+        "the expiry", () -> System.currentTimeMillis() > brief.expiresAt().orElseThrow(), () -> "");
+    await(client.rejoin());
+
+    assertThat(live(state, "k.")).containsExactly("k.long");
+    assertThat(await(state.get("k.long")).expiresAt()).isPresent();
+    assertThat(await(state.get("k.long")).channel()).isEqualTo("ops");
+  }
+
+  @Test
+  void followerHearsTheFailureAndReturnOfAFakeMember() throws Exception {
+    FakeGossip fake = FakeGossip.create(peers.vertx(), ADDRESS);
+    fake.join("b");
+    List<String> changes = follow(peers.client(ADDRESS).state());
+    fake.state("b", "k", MARKED);
+    fake.state("b", "k.plain", 1);
+
+    fake.suspect("b");
+    fake.fail("b");
+    fake.join("b");
+    fake.fail("b");
+    fake.restart("b");
+    fake.state("b", "k.last", 1);
+
+    POLL.untilEqual(
+        "the changes", List.of("+k", "+k.plain", "-k", "+k", "-k", "+k.last"), () -> changes);
+  }
+
+  @Test
+  @Slow
+  void followerHearsTheFailureOfARealMember() throws Exception {
+    List<GossipVerticle> group = peers.group(ADDRESS, "b");
+    peers.awaitState(ADDRESS, 30, "b", MemberState.ALIVE);
+    StateClient state = peers.client(ADDRESS).state();
+    List<String> changes = follow(state);
+    await(peers.client("b").state().setTransient("k", ALICE));
+    await(peers.client("b").state().set("k.plain", 1));
+    POLL.untilEqual("the writes", 2, changes::size);
+
+    await(group.get(1).node().close());
+
+    POLL.untilEqual("the removal", List.of("-k"), () -> changes.stream().skip(2).toList());
+    assertThat(await(state.get("b", "k.plain")).gone()).isFalse();
   }
 
   @ParameterizedTest
@@ -164,6 +232,17 @@ class TransientStateTest {
     assertThat(released.setTransient("k", ALICE).cause())
         .isInstanceOf(UnsupportedOperationException.class);
     assertThat(released.listLive("").cause()).isInstanceOf(UnsupportedOperationException.class);
+  }
+
+  private static List<String> follow(StateClient state) {
+    List<String> changes = new CopyOnWriteArrayList<>();
+    state.onChange(
+        entry -> {
+          if (entry.key().startsWith("k")) {
+            changes.add((entry.gone() ? "-" : "+") + entry.key());
+          }
+        });
+    return changes;
   }
 
   private GossipClient start(Kind kind) throws Exception {

@@ -64,6 +64,21 @@ public final class TransientKeys {
     return new JsonObject().put("stands", true);
   }
 
+  /** Whether an entry is a transient key that the application has written itself. */
+  public static boolean ofApplication(StateEntry entry) {
+    return !StateEntry.ofCluster(entry.key())
+        && !entry.key().startsWith(StateEntry.RESERVED)
+        && Boolean.TRUE.equals(object(entry).getValue(FIELD))
+        && !ofService(entry);
+  }
+
+  /** Whether an entry belongs to a leader election, a singleton or a keyed service. */
+  public static boolean ofService(StateEntry entry) {
+    return entry.key().startsWith(Election.PREFIX)
+        || SingletonMarker.of(entry).isPresent()
+        || KeyedAnnouncement.of(entry).isPresent();
+  }
+
   /** Returns the transient keys of a member. */
   public static Set<String> of(String member, List<StateEntry> entries) {
     Set<String> keys = new TreeSet<>();
