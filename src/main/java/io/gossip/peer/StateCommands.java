@@ -92,6 +92,11 @@ public final class StateCommands {
     return state.states().list(now);
   }
 
+  /** The keys that are shown and begin with a prefix, by owner and key. */
+  public List<StateEntry> list(long now, String prefix) {
+    return state.states().list(now, prefix);
+  }
+
   /** Up to which version each owner's state is known, without a gap. */
   public Map<String, StateVersion> owners() {
     Map<String, StateVersion> owners = new TreeMap<>();

@@ -94,6 +94,17 @@ final class Holding {
     return Arrays.asList(keys);
   }
 
+  /** The keys that begin with a prefix, tombstones included. */
+  List<Held> startingWith(String prefix) {
+    int at = place(prefix);
+    int from = at < 0 ? -at - 1 : at;
+    int to = from;
+    while (to < keys.length && keys[to].key().startsWith(prefix)) {
+      to++;
+    }
+    return all().subList(from, to);
+  }
+
   /** Keys that have a value. */
   int values() {
     return values;

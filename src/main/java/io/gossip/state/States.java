@@ -149,9 +149,14 @@ public final class States {
 
   /** All keys that are shown, by owner and key. */
   public List<StateEntry> list(long now) {
+    return list(now, "");
+  }
+
+  /** The keys that are shown and begin with a prefix, by owner and key. */
+  public List<StateEntry> list(long now, String prefix) {
     List<StateEntry> entries = new ArrayList<>();
     for (Holding holding : owners.all()) {
-      for (Held held : holding.all()) {
+      for (Held held : holding.startingWith(prefix)) {
         if (announcer.shows(now, holding.owner, held)) {
           entries.add(held.entry(holding.owner));
         }
