@@ -67,15 +67,25 @@ public final class StateRequests {
     return peer(Fields.ofRequest(body, "peer"));
   }
 
-  /** {@code {"peer"?,"key"?,"live"?}}: all keys of everybody, if none is named. */
+  /** {@code {"peer"?,"key"?,"prefix"?,"live"?}}: all keys of everybody, if none is named. */
   public static StateListRequest listing(Object body) {
-    Fields fields = Fields.ofRequest(body, "peer", "key", "live");
+    Fields fields = listingFields(body);
     return new StateListRequest(peer(fields).orElse(""), fields.has("key") ? key(fields) : "");
   }
 
   /** Whether a {@link #listing} is limited to live members. */
   public static boolean live(Object body) {
-    return Fields.ofRequest(body, "peer", "key", "live").flag("live", false);
+    return listingFields(body).flag("live", false);
+  }
+
+  /** The beginning of the keys that a {@link #listing} is limited to; empty for all keys. */
+  public static String prefix(Object body) {
+    Fields fields = listingFields(body);
+    return fields.has("prefix") ? fields.text("prefix") : "";
+  }
+
+  private static Fields listingFields(Object body) {
+    return Fields.ofRequest(body, "peer", "key", "prefix", "live");
   }
 
   /** {@code {"address"?}}: all event bus addresses, if none is named. */

@@ -104,12 +104,16 @@ final class BusState implements StateClient {
 
   @Override
   public Future<List<StateEntry>> listLive(String prefix) {
-    given("prefix", prefix);
-    return bus.request(addresses.stateList(), JsonObject.of("live", true))
-        .map(StateList::ofJson)
-        .map(
-            list ->
-                list.entries().stream().filter(entry -> entry.key().startsWith(prefix)).toList());
+    return entries(JsonObject.of("prefix", given("prefix", prefix), "live", true));
+  }
+
+  /** Like {@link #list}, for the keys that begin with a prefix. */
+  Future<List<StateEntry>> list(String prefix) {
+    return entries(JsonObject.of("prefix", prefix));
+  }
+
+  private Future<List<StateEntry>> entries(JsonObject filter) {
+    return bus.request(addresses.stateList(), filter).map(json -> StateList.ofJson(json).entries());
   }
 
   @Override

@@ -376,8 +376,9 @@ final class BusService {
   private Future<JsonObject> listState(Object body) {
     StateListRequest request = StateRequests.listing(body);
     boolean live = StateRequests.live(body);
+    String prefix = StateRequests.prefix(body);
     return node.state()
-        .snapshot()
+        .snapshot(prefix.isEmpty() ? request.key() : prefix)
         .compose(
             all -> {
               StateList asked = withoutClusterKeys(all.state()).of(request);

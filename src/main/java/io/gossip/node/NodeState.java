@@ -108,17 +108,20 @@ public final class NodeState {
 
   /** Lists all entries that are visible to this node. */
   public Future<StateList> list() {
-    return node.get(NodeState::list);
+    return node.get(running -> list(running, ""));
   }
 
-  private static StateList list(RunningPeer running) {
+  private static StateList list(RunningPeer running, String prefix) {
     return new StateList(
         state(running).owners(),
-        state(running).list(running.now()).stream().map(running.parts().hostTimes()::of).toList());
+        state(running).list(running.now(), prefix).stream()
+            .map(running.parts().hostTimes()::of)
+            .toList());
   }
 
-  Future<StateSnapshot> snapshot() {
-    return node.get(running -> new StateSnapshot(list(running), running.peer().liveRuns()));
+  /** Returns the keys that begin with a prefix. */
+  Future<StateSnapshot> snapshot(String prefix) {
+    return node.get(running -> new StateSnapshot(list(running, prefix), running.peer().liveRuns()));
   }
 
   /** Runs a write, which requires that the peer has not left. */

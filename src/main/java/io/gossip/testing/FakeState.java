@@ -136,13 +136,15 @@ final class FakeState {
   /** Serves a request for a list. */
   StateList list(Object body) {
     StateList asked = list().of(StateRequests.listing(body));
-    if (!StateRequests.live(body)) {
-      return asked;
-    }
-    Map<String, StateVersion> liveOwners = new TreeMap<>(asked.peers());
-    liveOwners.keySet().removeIf(live.negate());
+    String prefix = StateRequests.prefix(body);
+    Predicate<String> listed = StateRequests.live(body) ? live : owner -> true;
+    Map<String, StateVersion> listedOwners = new TreeMap<>(asked.peers());
+    listedOwners.keySet().removeIf(listed.negate());
     return new StateList(
-        liveOwners, asked.entries().stream().filter(entry -> live.test(entry.peer())).toList());
+        listedOwners,
+        asked.entries().stream()
+            .filter(entry -> listed.test(entry.peer()) && entry.key().startsWith(prefix))
+            .toList());
   }
 
   private StateVersion next(String owner) {

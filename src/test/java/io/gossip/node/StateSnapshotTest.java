@@ -155,7 +155,7 @@ class StateSnapshotTest {
   /** Lists the live keys, and checks that a follower has the same transient ones. */
   private List<String> live(GossipNode node) throws Exception {
     List<String> keys =
-        await(node.state().snapshot()).live().entries().stream().map(StateEntry::key).toList();
+        await(node.state().snapshot("")).live().entries().stream().map(StateEntry::key).toList();
     for (String key : List.of(ALICE.key(), BOB.key())) {
       POLL.untilEqual(
           "whether the follower has " + key,

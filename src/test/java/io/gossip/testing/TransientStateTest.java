@@ -9,6 +9,7 @@ import io.gossip.bus.Addresses;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.StateJson;
+import io.gossip.bus.StateList;
 import io.gossip.client.GossipClient;
 import io.gossip.client.StateClient;
 import io.gossip.harness.Poll;
@@ -146,6 +147,22 @@ class TransientStateTest {
 
   @ParameterizedTest
   @EnumSource
+  void peerRepliesWithOnlyTheKeysOfAPrefix(Kind kind) throws Exception {
+    StateClient state = start(kind).state();
+    for (String key : List.of("j", "k", "k.1", "k.2", "k.3", "k/", "l")) {
+      await(state.set(key, 1));
+    }
+    await(state.delete("k.2"));
+
+    assertThat(listed(JsonObject.of("prefix", "k"))).containsExactly("k", "k.1", "k.3", "k/");
+    assertThat(listed(JsonObject.of("prefix", "k."))).containsExactly("k.1", "k.3");
+    assertThat(listed(JsonObject.of("prefix", "m"))).isEmpty();
+    assertThat(listed(JsonObject.of("key", "k"))).containsExactly("k");
+    assertThat(listed(JsonObject.of("key", "k", "prefix", "l"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void deleteDoesNotOvertakeTheWrite(Kind kind) throws Exception {
     StateClient state = start(kind).state();
     await(Future.all(state.setTransient("k", ALICE), state.delete("k")));
@@ -252,6 +269,12 @@ class TransientStateTest {
       FakeGossip.create(peers.vertx(), ADDRESS);
     }
     return peers.client(ADDRESS);
+  }
+
+  private List<String> listed(JsonObject filter) throws Exception {
+    Schemas.assertValid("state-list-request", filter);
+    StateList list = StateList.ofJson(request(new Addresses(ADDRESS).stateList(), filter));
+    return list.entries().stream().map(StateEntry::key).toList();
   }
 
   private JsonObject request(String address, JsonObject body) throws Exception {
