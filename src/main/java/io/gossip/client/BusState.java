@@ -123,7 +123,8 @@ final class BusState implements StateClient {
 
   @Override
   public Future<Map<String, Register>> registers(String prefix) {
-    return list().map(list -> SharedRegister.all(given("prefix", prefix), list.entries()));
+    return list(SharedRegister.KEY + given("prefix", prefix))
+        .map(entries -> SharedRegister.all(prefix, entries));
   }
 
   @Override

@@ -16,7 +16,7 @@ import java.util.function.Function;
  */
 final class SharedKey<V> {
   private final GossipClient client;
-  private final StateClient state;
+  private final BusState state;
   private final SharedKeyWrites writes;
   private final String key;
   private final BiFunction<String, JsonObject, V> part;
@@ -29,7 +29,7 @@ final class SharedKey<V> {
    */
   SharedKey(
       GossipClient client,
-      StateClient state,
+      BusState state,
       SharedKeyWrites writes,
       String key,
       BiFunction<String, JsonObject, V> part,
@@ -46,7 +46,7 @@ final class SharedKey<V> {
 
   /** What all peers together have written. */
   Future<V> read() {
-    return state.list().map(list -> merged(list.entries()));
+    return state.list(key).map(this::merged);
   }
 
   private V merged(List<StateEntry> entries) {

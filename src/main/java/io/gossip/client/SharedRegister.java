@@ -17,11 +17,11 @@ import java.util.function.Function;
  * instances.
  */
 public final class SharedRegister {
-  private static final String KEY = "register:";
+  static final String KEY = "register:";
 
   private final SharedKey<Register> shared;
 
-  SharedRegister(GossipClient client, StateClient state, SharedKeyWrites writes, String name) {
+  SharedRegister(GossipClient client, BusState state, SharedKeyWrites writes, String name) {
     shared =
         new SharedKey<>(
             client,

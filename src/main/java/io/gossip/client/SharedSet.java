@@ -12,7 +12,7 @@ import java.util.Set;
 public final class SharedSet {
   private final SharedKey<ObservedRemoveSet> shared;
 
-  SharedSet(GossipClient client, StateClient state, SharedKeyWrites writes, String name) {
+  SharedSet(GossipClient client, BusState state, SharedKeyWrites writes, String name) {
     shared =
         new SharedKey<>(
             client,
