@@ -1,6 +1,6 @@
 package io.gossip.procedures;
 
-import examples.OnlineUsers;
+import examples.OnlineAdmins;
 import examples.Storefront;
 import io.gossip.app.Gossip;
 import io.gossip.client.GossipClient;
@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The production example with a second port for {@link OnlineUsers}. A WebSocket's query is its
+ * The production example with a second port for {@link OnlineAdmins}. A WebSocket's query is its
  * user. {@code /online} lists the current users, and {@code /seen} all who have been listed since
  * the start or the last request to {@code /forget}.
  */
@@ -43,11 +43,11 @@ public final class ChatStorefront extends Storefront {
 
   private static Future<List<String>> observe(GossipClient client) {
     Set<String> seen = SEEN.get(); // A list that was requested before /forget does not count.
-    return OnlineUsers.list(client).onSuccess(seen::addAll);
+    return OnlineAdmins.list(client).onSuccess(seen::addAll);
   }
 
   private static void connected(GossipClient client, ServerWebSocket socket) {
-    OnlineUsers.connected(client, socket, socket.query()).onFailure(failure -> socket.close());
+    OnlineAdmins.connected(client, socket, socket.query()).onFailure(failure -> socket.close());
   }
 
   private static void respond(GossipClient client, HttpServerRequest request) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the recipe for online users in four processes of the production example, with stores. */
+/** Runs the recipe with transient keys in four processes of the production example, with stores. */
 @NullMarked
 @NoRetry
 @Timeout(600)
