@@ -13,7 +13,6 @@ import io.gossip.message.GossipMessage;
 import io.gossip.message.Notice;
 import io.gossip.message.Origin;
 import io.gossip.message.Ping;
-import io.gossip.message.PushPull;
 import io.gossip.message.Run;
 import io.gossip.message.Signer;
 import io.gossip.message.StateMessage;
@@ -306,7 +305,6 @@ public final class Peer {
           if (!reachability.answered(now, token, out)
               && !state.streamEnded(now, token, answer, door)) {
             swim.streamAnswered(now, token, answer, door);
-            dialect.streamEnded(token, answer instanceof PushPull);
           }
         });
   }
@@ -331,7 +329,6 @@ public final class Peer {
           if (!reachability.failed(now, token, why, out)
               && !state.streamFailed(now, token, why, door)) {
             swim.streamFailed(now, token, why, detail, door);
-            dialect.streamEnded(token, false);
           }
         });
   }

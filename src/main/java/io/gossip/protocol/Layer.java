@@ -60,6 +60,9 @@ public interface Layer {
     return false;
   }
 
+  /** A push/pull that this peer started has ended, with the other state merged or without. */
+  default void pushPullEnded(long token, boolean merged) {}
+
   /** Whether what it says has to be exchanged in full each time, since no digest covers it. */
   default boolean needsPushPulls() {
     return false;

@@ -95,9 +95,8 @@ final class ClockCheck {
     }
   }
 
-  /** A stream has ended, and its response has been merged. */
-  void streamEnded(long token, boolean withState) {
-    answered |= asked.remove(token) && withState;
+  void pushPullEnded(long token, boolean merged) {
+    answered |= asked.remove(token) && merged;
   }
 
   private boolean silent(long now) {

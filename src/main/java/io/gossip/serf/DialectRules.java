@@ -23,9 +23,6 @@ public interface DialectRules {
   /** This peer has joined a cluster with a push/pull. */
   void joined(long now);
 
-  /** A stream that this peer opened has ended, with or without the other member's state. */
-  default void streamEnded(long token, boolean withState) {}
-
   /** Called after every input. */
   default void inputEnded(long now) {}
 

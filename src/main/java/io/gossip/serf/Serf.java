@@ -224,8 +224,8 @@ public final class Serf implements Layer, DialectRules {
   }
 
   @Override
-  public void streamEnded(long token, boolean withState) {
-    clockCheck.streamEnded(token, withState);
+  public void pushPullEnded(long token, boolean merged) {
+    clockCheck.pushPullEnded(token, merged);
   }
 
   @Override

@@ -98,6 +98,19 @@ class EventOutboxTest {
   }
 
   @Test
+  void eventsAfterAPauseWaitForOneExchange() {
+    sim.startGroup(3);
+    sim.runFor(20_000);
+    sim.pause("peer-1", 25_000);
+    calls.burst("peer-1", 200, 8);
+    sendMany("peer-0");
+    sim.runFor(50);
+
+    assertEquals(200, calls.sent());
+    assertEquals(200, received("peer-0"));
+  }
+
+  @Test
   void twoMembersThatWerePausedTogetherDoNotTrustEachOthersClocks() {
     sim.startGroup(4);
     sim.runFor(20_000);

@@ -197,6 +197,9 @@ public final class StreamClient {
     if (stream.purpose() == Streams.Purpose.REPAIR && !problem.isEmpty()) {
       viewRepair.failed();
     }
+    if (stream.purpose() == Streams.Purpose.PUSH_PULL) {
+      pushPulls.ended(token, problem.isEmpty());
+    }
     if (stream.purpose() == Streams.Purpose.JOIN) {
       out.joinEnded(token, stream.to(), problem);
     }

@@ -117,6 +117,11 @@ public final class PushPulls {
     return tokens;
   }
 
+  /** Tells the layer above that an exchange has ended. */
+  public void ended(long token, boolean merged) {
+    core.layer().pushPullEnded(token, merged);
+  }
+
   /**
    * Whose view can be compared by digests is asked for all of it so rarely that the whole group
    * does so about once in the full interval: what a peer sends must not grow with the group.
