@@ -258,7 +258,7 @@ final class BusService {
     EventRequest request = TalkRequests.event(body);
     return node.commands()
         .event(request.name(), request.payload(), request.coalesce())
-        .map(EventHeard::toJson);
+        .compose(sent -> deliveries.published().map(sent.toJson()));
   }
 
   private Future<JsonObject> query(Object body) {

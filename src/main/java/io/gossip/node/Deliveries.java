@@ -12,7 +12,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.Deque;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -49,13 +49,14 @@ final class Deliveries {
   /** A process is usually killed 30 s after SIGTERM, and its verticles have not stopped yet. */
   private static final long MAX_CLOSE_MILLIS = 5_000;
 
-  private record Delivery(String address, Supplier<JsonObject> body, int bytes) {}
+  private record Delivery(
+      String address, Supplier<JsonObject> body, int bytes, Promise<Void> published) {}
 
   private final Context context;
   private final Vertx vertx;
   private final LocalBus bus;
   private final DeliveryHolds holds;
-  private final Queue<Delivery> waiting = new ArrayDeque<>();
+  private final Deque<Delivery> waiting = new ArrayDeque<>();
   private final Promise<Void> drainedForClose = Promise.promise();
   private Runnable removeCloseHook = () -> {};
   private long waitingBytes;
@@ -84,10 +85,20 @@ final class Deliveries {
 
   /** Called on the peer's context. Publishes immediately if nothing waits. */
   synchronized void add(String address, Supplier<JsonObject> body, int payloadBytes) {
-    Delivery delivery = new Delivery(address, body, OVERHEAD_BYTES + payloadBytes);
+    Delivery delivery = new Delivery(address, body, OVERHEAD_BYTES + payloadBytes, Promise.promise());
     waiting.add(delivery);
     waitingBytes += delivery.bytes;
     advance();
+  }
+
+  /**
+   * Completes when all that waits has been published, or immediately while a start holds it. A call
+   * that waits for this completes after the handlers of its own event on the caller's event loop.
+   */
+  synchronized Future<Void> published() {
+    return waiting.isEmpty() || holds.active()
+        ? Future.succeededFuture()
+        : waiting.getLast().published.future();
   }
 
   /** Publishes all that waits. The peer has stopped, so its event loop may stall. */
@@ -159,6 +170,7 @@ final class Deliveries {
       Delivery next = waiting.remove();
       waitingBytes -= next.bytes;
       bus.publish(next.address, next.body.get());
+      next.published.complete();
     }
   }
 

@@ -78,6 +78,23 @@ class DeliveriesTest {
         .isEqualTo(IntStream.range(0, 10).flatMap(n -> IntStream.of(n, TIMER)).boxed().toList());
   }
 
+  /** A caller that has evicted an entry must not find it in its own cache. */
+  @Test
+  void ownHandlerRunsBeforeTheCallCompletes() throws Exception {
+    listen(Kind.ON_EVENT, this::handleSlowly);
+    Deployable sender =
+        _ -> {
+          List<Future<?>> calls = new ArrayList<>();
+          for (int n : numbers(10)) {
+            calls.add(
+                client.event("e", JsonObject.of("n", n)).map(_ -> assertThat(seen).contains(n)));
+          }
+          return Future.all(calls);
+        };
+
+    await(vertx.deployVerticle(sender));
+  }
+
   @Test
   void busyEventLoopDeliversSeveralEventsInOneRound() throws Exception {
     int events = 30;
@@ -124,6 +141,7 @@ class DeliveriesTest {
   @Slow
   void closingVertxReportsABacklogThatOutlastsItsLimit() throws Exception {
     listen(Kind.ON_EVENT, this::handleSlowly);
+    holds.hold();
     burst(Kind.ON_EVENT, 1_000);
 
     assertThat(Logged.during(() -> vertx.close().await()))
