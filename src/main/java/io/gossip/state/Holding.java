@@ -13,8 +13,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** What is held of one owner's state. */
@@ -27,11 +29,17 @@ final class Holding {
 
   private static final int MAX_TOMBSTONES = 1_000;
 
+  private static final Comparator<Held> OLDEST_FIRST =
+      Comparator.comparing(Held::version).thenComparing(Held::key);
+
   final String owner;
   private static final Held[] NONE = {};
 
   /** By key, and never written to: few have more than two, and most of a peer's memory is this. */
   private Held[] keys = NONE;
+
+  /** The tombstones among the keys, oldest first; {@code null} while there is none. */
+  private @Nullable NavigableSet<Held> tombstones;
 
   private final Known known = new Known();
   private final long tombstoneMillis;
@@ -169,6 +177,7 @@ final class Holding {
   private void count(Held held, int times) {
     all.keys += times;
     if (held.tombstone()) {
+      countTombstone(held, times);
       return;
     }
     int size = times * held.size();
@@ -179,6 +188,17 @@ final class Holding {
     if (StateEntry.ofCluster(held.key())) {
       clusterValues += times;
       clusterBytes += size;
+    }
+  }
+
+  private void countTombstone(Held tombstone, int times) {
+    if (tombstones == null) {
+      tombstones = new TreeSet<>(OLDEST_FIRST);
+    }
+    if (times > 0) {
+      tombstones.add(tombstone);
+    } else if (tombstones.remove(tombstone) && tombstones.isEmpty()) {
+      tombstones = null;
     }
   }
 
@@ -478,13 +498,8 @@ final class Holding {
   /** Forgets tombstones, the oldest first, until one message can tell of all that is left. */
   void trimTombstones() {
     int most = Math.max(0, Math.min(MAX_TOMBSTONES, MAX_TOLD - values));
-    if (tombstones() > most) {
-      all().stream()
-          .filter(Held::tombstone)
-          .sorted(Comparator.comparing(Held::version))
-          .limit(tombstones() - most)
-          .toList()
-          .forEach(this::forget);
+    while (tombstones != null && tombstones.size() > most) {
+      forget(tombstones.first());
     }
   }
 }
