@@ -33,8 +33,9 @@ abstract class LayerRules {
           protocol: message member
           wire: message member
           serf: protocol message member
-          state: message member
-          peer: serf state protocol message member
+          crdt: member
+          state: crdt message member
+          peer: serf state crdt protocol message member
           calls: member
           keyed: calls member
           singleton: keyed calls member
@@ -45,7 +46,7 @@ abstract class LayerRules {
           node: vertx bus calls peer serf state protocol wire message member
           remote: vertx wire message member
           storage: vertx bus member
-          client: vertx bus singleton keyed calls member
+          client: vertx bus crdt singleton keyed calls member
           testing: vertx client bus singleton keyed member
           health: vertx bus member
           web: vertx client health bus singleton member
@@ -77,7 +78,7 @@ abstract class LayerRules {
               + "|integration\\.cluster\\.(Agreement|FencedLock|(GossipCluster|ClusteredBus)Options(Converter)?)"
               + "|web\\.(WebOptions(Converter)?|PasswordHash|PemIdentity)");
 
-  static final String CORE = "member|message|protocol|serf|state|peer|keyed|singleton";
+  static final String CORE = "member|message|protocol|serf|crdt|state|peer|keyed|singleton";
 
   private record Use(String user, String used) {}
 

@@ -7,6 +7,7 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.StateJson;
 import io.gossip.bus.StateList;
+import io.gossip.crdt.ValueType;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -123,7 +124,10 @@ final class BusState implements StateClient {
 
   @Override
   public Future<Map<String, Register>> registers(String prefix) {
-    return list(SharedRegister.KEY + given("prefix", prefix))
+    String keys = ValueType.REGISTER.key(given("prefix", prefix));
+    return writes
+        .afterJoin()
+        .compose(joined -> list(keys))
         .map(entries -> SharedRegister.all(prefix, entries));
   }
 

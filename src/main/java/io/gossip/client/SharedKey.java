@@ -1,78 +1,51 @@
 package io.gossip.client;
 
 import io.gossip.bus.StateJson;
-import io.gossip.member.StateEntry;
+import io.gossip.crdt.Part;
+import io.gossip.crdt.ValueType;
+import io.gossip.member.Bytes;
+import io.gossip.member.Member;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
-import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
  * A value that many peers write, composed of a key of this name of each of them. Changes of one
  * peer run one after the other: each is made on what the last one left.
  */
-final class SharedKey<V> {
+final class SharedKey<V extends Part<V>> {
   private final GossipClient client;
   private final BusState state;
   private final SharedKeyWrites writes;
+  private final ValueType<V> type;
   private final String key;
-  private final BiFunction<String, JsonObject, V> part;
-  private final BiFunction<V, V, V> merge;
-  private final V nothing;
   private volatile int refused;
 
-  /**
-   * @param part reads what one peer wrote; what it throws makes that part count for nothing
-   */
+  /** A change of the value by this peer. */
+  interface Change<V> {
+    V apply(V value, String peer, String run);
+  }
+
   SharedKey(
-      GossipClient client,
-      BusState state,
-      SharedKeyWrites writes,
-      String key,
-      BiFunction<String, JsonObject, V> part,
-      BiFunction<V, V, V> merge,
-      V nothing) {
+      GossipClient client, BusState state, SharedKeyWrites writes, ValueType<V> type, String name) {
     this.client = client;
     this.state = state;
     this.writes = writes;
-    this.key = key;
-    this.part = part;
-    this.merge = merge;
-    this.nothing = nothing;
+    this.type = type;
+    this.key = type.key(name);
   }
 
   /** What all peers together have written. */
   Future<V> read() {
-    return state.list(key).map(this::merged);
-  }
-
-  private V merged(List<StateEntry> entries) {
-    V all = nothing;
-    int unreadable = 0;
-    for (StateEntry entry : entries) {
-      if (entry.key().equals(key) && StateJson.value(entry.value()) instanceof JsonObject json) {
-        List<V> parts = readable(entry.peer(), json);
-        unreadable += parts.isEmpty() ? 1 : 0;
-        for (V one : parts) {
-          all = merge.apply(all, one);
-        }
-      }
-    }
-    refused = unreadable;
-    return all;
-  }
-
-  private List<V> readable(String peer, JsonObject json) {
-    List<V> read = new ArrayList<>();
-    try {
-      read.add(part.apply(peer, json));
-    } catch (RuntimeException e) {
-      // Another application's, a hostile one, or of a broken clock: it counts for nothing.
-    }
-    return read;
+    return writes
+        .afterJoin()
+        .compose(joined -> state.list(key))
+        .map(
+            entries -> {
+              var reading = type.read(key, entries, System.currentTimeMillis());
+              refused = reading.refused();
+              return reading.value();
+            });
   }
 
   /**
@@ -90,21 +63,17 @@ final class SharedKey<V> {
     return refused;
   }
 
-  /**
-   * Writes this peer's part.
-   *
-   * @param change gets this peer's name and what all have written, and gives what it writes
-   */
-  Future<Void> change(BiFunction<String, V, JsonObject> change) {
+  /** Writes this peer's part. */
+  Future<Void> change(Change<V> change) {
     return writes.run(
         key,
         () ->
-            client
-                .self()
-                .compose(
-                    self ->
-                        read()
-                            .compose(all -> state.set(key, change.apply(self.name(), all)))
-                            .mapEmpty()));
+            read().compose(value -> client.members().compose(list -> write(change, value, list))));
+  }
+
+  private Future<Void> write(Change<V> change, V value, MemberList list) {
+    String self = list.members().stream().filter(Member::self).findFirst().orElseThrow().name();
+    Bytes part = change.apply(value, self, list.run()).encode(self);
+    return state.set(key, StateJson.value(part)).mapEmpty();
   }
 }

@@ -2,20 +2,44 @@ package io.gossip.client;
 
 import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.Monitoring;
+import io.gossip.keyed.Arrival;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
-/** Queues a client's changes to sets and registers with those of its member. Thread-safe. */
+/**
+ * Orders a client's calls to sets and registers with its member's join and other changes.
+ * Thread-safe.
+ */
 @NullMarked
 final class SharedKeyWrites {
+  private static final long POLL_MILLIS = 10;
+
   private final Vertx vertx;
   private final String address;
 
   SharedKeyWrites(Vertx vertx, String address) {
     this.vertx = vertx;
     this.address = address;
+  }
+
+  /**
+   * Waits until a peer that has just started has its cluster's state, or knows that there is none.
+   * A new member would otherwise read every value as unset. Unreachable seeds delay only the calls
+   * of the first seconds.
+   */
+  Future<Void> afterJoin() {
+    Monitoring member = LocalMember.of(vertx, address).monitoring();
+    return afterJoin(member, member.now() + Arrival.CATCH_UP_MILLIS);
+  }
+
+  private Future<Void> afterJoin(Monitoring member, long deadline) {
+    long now = member.now();
+    return now >= deadline || member.seedSearch().remainingMillis(now, Arrival.CATCH_UP_MILLIS) == 0
+        ? Future.succeededFuture()
+        : vertx.timer(POLL_MILLIS).compose(due -> afterJoin(member, deadline));
   }
 
   /** Runs a change after the earlier ones, and returns its result on the caller's context. */

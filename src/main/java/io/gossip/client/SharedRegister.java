@@ -1,47 +1,48 @@
 package io.gossip.client;
 
+import io.gossip.bus.FailureCode;
 import io.gossip.bus.StateJson;
+import io.gossip.crdt.LastWriteRegister;
+import io.gossip.crdt.ValueType;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
-import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.EncodeException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
- * A register that any peer can write, stored as one state key per writer. The last write wins, as
+ * A register that any peer can write, and that outlives its writers. The last write wins, as
  * ordered by a hybrid logical clock. Concurrent writes that lost are available from {@link
  * Register#losers}. The changes of one peer are applied in order, from any number of verticle
  * instances.
  */
 public final class SharedRegister {
-  static final String KEY = "register:";
-
-  private final SharedKey<Register> shared;
+  private final SharedKey<LastWriteRegister> shared;
 
   SharedRegister(GossipClient client, BusState state, SharedKeyWrites writes, String name) {
-    shared =
-        new SharedKey<>(
-            client,
-            state,
-            writes,
-            KEY + name,
-            (peer, json) -> Register.of(Register.decode(peer, json, System.currentTimeMillis())),
-            Register::merge,
-            Register.EMPTY);
+    shared = new SharedKey<>(client, state, writes, ValueType.REGISTER, name);
   }
 
-  /** Sets the value, superseding all writes that this peer has seen. */
+  /** Sets the value, superseding all writes that this peer has seen. {@code null} deletes it. */
   public Future<Void> set(Object value) {
     return shared.change(
-        (self, all) -> Register.encode(all.next(self, value, System.currentTimeMillis())));
+        (register, peer, run) -> register.set(peer, json(value), System.currentTimeMillis()));
+  }
+
+  private static String json(Object value) {
+    try {
+      return StateJson.bytes(value).text();
+    } catch (EncodeException e) {
+      throw FailureCode.BAD_REQUEST.failure("value must be valid JSON: " + e.getMessage());
+    }
   }
 
   /** Returns the register as currently known to this peer. */
   public Future<Register> get() {
-    return shared.read();
+    return shared.read().map(Register::new);
   }
 
   /**
@@ -49,7 +50,7 @@ public final class SharedRegister {
    * by any peer. {@link Register#value} returns the winning value.
    */
   public Registration onChange(Handler<Register> handler) {
-    return shared.onChange(Function.identity(), handler);
+    return shared.onChange(Register::new, handler);
   }
 
   /**
@@ -62,22 +63,17 @@ public final class SharedRegister {
 
   /** All registers whose names begin with a prefix. */
   static Map<String, Register> all(String prefix, List<StateEntry> entries) {
+    String start = ValueType.REGISTER.key("");
+    long now = System.currentTimeMillis();
     Map<String, Register> all = new TreeMap<>();
-    for (StateEntry entry : entries) {
-      if (entry.key().startsWith(KEY + prefix)
-          && StateJson.value(entry.value()) instanceof JsonObject json) {
-        String name = entry.key().substring(KEY.length());
-        all.merge(name, part(entry.peer(), json), Register::merge);
-      }
-    }
+    entries.stream()
+        .filter(entry -> entry.key().startsWith(start + prefix))
+        .collect(Collectors.groupingBy(StateEntry::key))
+        .forEach(
+            (key, parts) ->
+                all.put(
+                    key.substring(start.length()),
+                    new Register(ValueType.REGISTER.read(key, parts, now).value())));
     return all;
-  }
-
-  private static Register part(String peer, JsonObject json) {
-    try {
-      return Register.of(Register.decode(peer, json, System.currentTimeMillis()));
-    } catch (RuntimeException e) {
-      return Register.EMPTY; // another application's, a hostile one, or of a broken clock
-    }
   }
 }

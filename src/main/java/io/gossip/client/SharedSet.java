@@ -1,32 +1,25 @@
 package io.gossip.client;
 
+import io.gossip.crdt.ObservedRemoveSet;
+import io.gossip.crdt.ValueType;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.util.Set;
 
 /**
- * A set of strings that any peer can change, stored as one state key per writer. If an add and a
- * remove are concurrent, the add wins. The changes of one peer are applied in order, from any
- * number of verticle instances.
+ * A set of strings that any peer can change, and that outlives its writers. If an add and a remove
+ * are concurrent, the add wins. The changes of one peer are applied in order, from any number of
+ * verticle instances.
  */
 public final class SharedSet {
   private final SharedKey<ObservedRemoveSet> shared;
 
   SharedSet(GossipClient client, BusState state, SharedKeyWrites writes, String name) {
-    shared =
-        new SharedKey<>(
-            client,
-            state,
-            writes,
-            "set:" + name,
-            (peer, json) -> ObservedRemoveSet.ofJson(json, System.currentTimeMillis()),
-            ObservedRemoveSet::merge,
-            ObservedRemoveSet.EMPTY);
+    shared = new SharedKey<>(client, state, writes, ValueType.SET, name);
   }
 
   public Future<Void> add(String element) {
-    return shared.change(
-        (self, all) -> all.add(self, element, System.currentTimeMillis()).compacted().toJson());
+    return shared.change((set, peer, run) -> set.add(run, element, System.currentTimeMillis()));
   }
 
   /**
@@ -34,7 +27,7 @@ public final class SharedSet {
    * absent.
    */
   public Future<Void> remove(String element) {
-    return shared.change((self, all) -> all.remove(element).compacted().toJson());
+    return shared.change((set, peer, run) -> set.remove(element));
   }
 
   /** Returns the elements as currently known to this peer. */

@@ -1,18 +1,19 @@
-package io.gossip.client;
+package io.gossip.crdt;
 
+import static io.gossip.crdt.Parts.json;
+import static io.gossip.crdt.Parts.register;
+import static io.gossip.crdt.Parts.set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
 import io.gossip.Seeds;
-import io.gossip.client.Register.Write;
+import io.gossip.crdt.LastWriteRegister.Write;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import org.junit.jupiter.api.Test;
@@ -36,8 +37,8 @@ class MergedValuesTest {
       }
       assertLattice(replicas, ObservedRemoveSet::merge, "seed " + seed);
       for (ObservedRemoveSet replica : replicas) {
-        JsonObject json = new JsonObject(replica.toJson().encode());
-        assertEquals(replica, ObservedRemoveSet.ofJson(json, 0));
+        JsonObject json = json(replica, "p");
+        assertEquals(replica, set(json, 100));
       }
     }
   }
@@ -58,31 +59,32 @@ class MergedValuesTest {
   void mergingRegistersDependsOnNothingButWhatIsMerged() {
     for (long seed : Seeds.stream(SEEDS).toArray()) {
       Random random = new Random(seed);
-      List<Register> replicas = new ArrayList<>();
+      List<LastWriteRegister> replicas = new ArrayList<>();
       for (int i = 0; i < PEERS; i++) {
-        replicas.add(Register.EMPTY);
+        replicas.add(LastWriteRegister.EMPTY);
       }
       for (int step = 0; step < 60; step++) {
         int at = random.nextInt(PEERS);
-        Register replica = replicas.get(at);
+        LastWriteRegister replica = replicas.get(at);
         replicas.set(
             at,
             random.nextBoolean()
-                ? replica.merge(
-                    Register.of(replica.next("p" + at, step, 1_000 - random.nextInt(50))))
+                ? replica.set("p" + at, "" + step, 1_000 - random.nextInt(50))
                 : replica.merge(replicas.get(random.nextInt(PEERS))));
       }
-      assertLattice(replicas, Register::merge, "seed " + seed);
+      assertLattice(replicas, LastWriteRegister::merge, "seed " + seed);
     }
   }
 
-  private static <V> void assertLattice(List<V> values, BinaryOperator<V> merge, String seed) {
+  private static <V extends Part<V>> void assertLattice(
+      List<V> values, BinaryOperator<V> merge, String seed) {
     for (V a : values) {
       assertEquals(a, merge.apply(a, a), seed);
       for (V b : values) {
         V ab = merge.apply(a, b);
         assertEquals(ab, merge.apply(b, a), seed);
         assertEquals(ab, merge.apply(ab, b), seed);
+        assertEquals(ab.compacted().equals(a.compacted()), a.covers(b), seed);
         for (V c : values) {
           assertEquals(merge.apply(ab, c), merge.apply(a, merge.apply(b, c)), seed);
         }
@@ -128,24 +130,59 @@ class MergedValuesTest {
 
   @Test
   void theLastWriterWinsAndWhatItDidNotKnowIsShown() {
-    Register a = Register.of(Register.EMPTY.next("a", "red", 1_000));
-    Register b = Register.of(Register.EMPTY.next("b", "blue", 1_001));
-    Register both = a.merge(b);
-    assertEquals("blue", both.winner().orElseThrow().value());
-    assertEquals(List.of("red"), both.losers().stream().map(Write::value).toList());
-    Register settled = both.merge(Register.of(both.next("a", "green", 500)));
-    assertEquals("green", settled.winner().orElseThrow().value(), "later, though its clock is not");
+    LastWriteRegister a = LastWriteRegister.EMPTY.set("a", "1", 1_000);
+    LastWriteRegister b = LastWriteRegister.EMPTY.set("b", "2", 1_001);
+    LastWriteRegister both = a.merge(b);
+    assertEquals("2", both.winner().orElseThrow().json());
+    assertEquals(List.of("1"), both.losers().stream().map(Write::json).toList());
+    LastWriteRegister settled = both.set("a", "3", 500);
+    assertEquals("3", settled.winner().orElseThrow().json(), "later, though its clock is not");
     assertEquals(List.of(), settled.losers(), "it had seen both");
-    assertTrue(Register.EMPTY.winner().isEmpty());
+    assertTrue(LastWriteRegister.EMPTY.winner().isEmpty());
   }
 
   @Test
-  void aWriteComesOutOfJsonAsItWentIn() {
-    Map<String, HybridTime> seen = new TreeMap<>();
-    seen.put("b", new HybridTime(7, 1, "b"));
-    Write write = new Write("v", new HybridTime(8, 2, "a"), seen);
-    JsonObject json = new JsonObject(Register.encode(write).encode());
-    assertEquals(write, Register.decode("a", json, 0));
+  void aWriteAndItsCopyComeOutOfJsonAsTheyWentIn() {
+    LastWriteRegister write =
+        LastWriteRegister.EMPTY.set("b\"", "1", 7).set("a", "{\"v\":[1.5,null]}", 7).compacted();
+    assertEquals(write, register("a", json(write, "a"), 0));
+    assertEquals(write, register("keeper", json(write, "keeper"), 0));
+  }
+
+  @Test
+  void partsHaveTheFormatOfEarlierReleases() {
+    LastWriteRegister write = LastWriteRegister.EMPTY.set("b", "1", 7).set("a", "true", 8);
+    String fields =
+        """
+        "millis":8,"counter":0,"value":true,"seen":{"b":{"millis":7,"counter":0}}\
+        """;
+    assertEquals("{" + fields + "}", write.encode("a").text());
+    assertEquals("{" + fields + ",\"writer\":\"a\"}", write.encode("c").text());
+    assertEquals(
+        "{\"elements\":{\"x\":[[\"a\",5]]},\"known\":{\"a\":5}}",
+        ObservedRemoveSet.EMPTY.add("a", "x", 5).encode("c").text());
+  }
+
+  @Test
+  void anyStringIsAnElement() {
+    String odd = "\"\\/\n\0 é😀";
+    ObservedRemoveSet added = ObservedRemoveSet.EMPTY.add(odd, odd, 1);
+    assertEquals(added, set(json(added, "a"), 1));
+  }
+
+  @Test
+  void anElementStaysRemovedAfterItsWritersCounterIsDropped() {
+    long day = 86_400_000;
+    ObservedRemoveSet stored = ObservedRemoveSet.EMPTY.add("first", "eve", day);
+    ObservedRemoveSet current = stored.add("first", "ada", day).remove("eve");
+    for (int run = 2; run < 100; run++) {
+      current = current.add("run-" + run, "ada", run * day);
+      current = set(json(current, "a"), run * day);
+    }
+    assertEquals(16, json(current, "a").getJsonObject("known").size());
+    assertEquals(Set.of("ada"), current.merge(stored).elements());
+    ObservedRemoveSet concurrent = ObservedRemoveSet.EMPTY.add("apart", "bob", 98 * day + 1);
+    assertEquals(Set.of("ada", "bob"), current.merge(concurrent).elements());
   }
 
   /** Each pod adds its element and removes that of its predecessor, whose state then expires. */
@@ -153,22 +190,20 @@ class MergedValuesTest {
   @LongSimulation
   void aSetStaysSmallWhenItsWritersNeverReturn() {
     JsonObject idle =
-        ObservedRemoveSet.EMPTY.add("idle", "removed", 1).add("idle", "kept", 2).toJson();
+        json(ObservedRemoveSet.EMPTY.add("idle", "removed", 1).add("idle", "kept", 2), "idle");
     JsonObject last = idle;
     for (int pod = 0; pod < 2_000; pod++) {
-      long now = 10 + pod;
-      last =
-          ObservedRemoveSet.ofJson(idle, now)
-              .merge(ObservedRemoveSet.ofJson(last, now))
+      long now = 10L + pod;
+      ObservedRemoveSet next =
+          set(idle, now)
+              .merge(set(last, now))
               .remove("removed")
               .remove("job-" + (pod - 1))
-              .add("checkout-7d9f8b6c5d-" + pod, "job-" + pod, now)
-              .compacted()
-              .toJson();
+              .add("checkout-7d9f8b6c5d-" + pod, "job-" + pod, now);
+      last = json(next, "pod");
     }
     assertEquals(256, last.getJsonObject("known").size());
-    ObservedRemoveSet all =
-        ObservedRemoveSet.ofJson(last, 9_999).merge(ObservedRemoveSet.ofJson(idle, 9_999));
+    ObservedRemoveSet all = set(last, 9_999).merge(set(idle, 9_999));
     assertEquals(Set.of("job-1999", "kept"), all.elements());
   }
 }

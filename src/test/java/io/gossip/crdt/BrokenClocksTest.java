@@ -1,11 +1,14 @@
-package io.gossip.client;
+package io.gossip.crdt;
 
+import static io.gossip.crdt.Parts.json;
+import static io.gossip.crdt.Parts.register;
+import static io.gossip.crdt.Parts.set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
-import io.gossip.client.Register.Write;
+import io.gossip.crdt.LastWriteRegister.Write;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -19,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Values that many write, when one of the writers lies about the time or its clock is broken. */
 class BrokenClocksTest {
   private static final long NOW = 1_800_000_000_000L;
-  private static final long EDGE = NOW + HybridTime.MAX_AHEAD_MILLIS;
+  private static final long EDGE = NOW + Stamp.MAX_AHEAD_MILLIS;
 
   private static JsonObject write(long millis, long counter) {
     return new JsonObject()
@@ -29,8 +32,8 @@ class BrokenClocksTest {
         .put("seen", new JsonObject());
   }
 
-  private static Register read(long now, JsonObject json) {
-    return Register.of(Register.decode("forger", json, now));
+  private static LastWriteRegister read(long now, JsonObject json) {
+    return register("forger", json, now);
   }
 
   @Test
@@ -38,7 +41,7 @@ class BrokenClocksTest {
     for (long millis : List.of(EDGE + 1, NOW * 2, Long.MAX_VALUE, -1L, Long.MIN_VALUE)) {
       assertThrows(RuntimeException.class, () -> read(NOW, write(millis, 0)), "" + millis);
     }
-    for (long counter : List.of(HybridTime.MAX_COUNTER + 1, Long.MAX_VALUE, -1L)) {
+    for (long counter : List.of(Stamp.MAX_COUNTER + 1, Long.MAX_VALUE, -1L)) {
       assertThrows(RuntimeException.class, () -> read(NOW, write(NOW, counter)), "" + counter);
     }
   }
@@ -47,27 +50,25 @@ class BrokenClocksTest {
   void itCountsWhenTheClockHasComeNear() {
     JsonObject early = write(EDGE + 10, 0);
     assertThrows(RuntimeException.class, () -> read(NOW, early));
-    assertEquals("forged", read(NOW + 10, early).winner().orElseThrow().value());
+    assertEquals("\"forged\"", read(NOW + 10, early).winner().orElseThrow().json());
   }
 
   @Test
   void whoeverSawTheLatestStampThatCountsIsStillLater() {
-    Register forged = read(NOW, write(EDGE, HybridTime.MAX_COUNTER));
-    Write over = forged.next("a", "right", NOW);
-    Register both = forged.merge(Register.of(over));
-    assertEquals("right", both.winner().orElseThrow().value());
-    assertEquals(over, Register.decode("a", Register.encode(over), NOW + 1), "others take it");
+    LastWriteRegister forged = read(NOW, write(EDGE, Stamp.MAX_COUNTER));
+    LastWriteRegister both = forged.set("a", "1", NOW);
+    assertEquals("1", both.winner().orElseThrow().json());
+    assertEquals(both.compacted(), register("a", json(both, "a"), NOW + 1), "others take it");
   }
 
   @Test
   void aWriteThatHasSeenWhatIsLaterIsNone() {
-    for (Map<String, HybridTime> seen :
+    for (Map<String, Stamp> seen :
         List.of(
-            Map.of("a", new HybridTime(NOW, 8, "a")),
-            Map.of("a", new HybridTime(Long.MAX_VALUE, 0, "a")))) {
-      Write liar = new Write("forged", new HybridTime(NOW, 7, "forger"), seen);
-      JsonObject json = Register.encode(liar);
-      assertThrows(RuntimeException.class, () -> Register.decode("forger", json, NOW));
+            Map.of("a", new Stamp(NOW, 8, "a")), Map.of("a", new Stamp(Long.MAX_VALUE, 0, "a")))) {
+      Write liar = new Write("0", new Stamp(NOW, 7, "forger"), seen);
+      JsonObject json = json(new LastWriteRegister(Map.of("forger", liar)), "forger");
+      assertThrows(RuntimeException.class, () -> register("forger", json, NOW));
     }
   }
 
@@ -78,19 +79,19 @@ class BrokenClocksTest {
           new JsonObject()
               .put("elements", new JsonObject())
               .put("known", new JsonObject().put("a", counter));
-      assertThrows(RuntimeException.class, () -> ObservedRemoveSet.ofJson(forged, NOW));
+      assertThrows(RuntimeException.class, () -> set(forged, NOW));
     }
     JsonObject edge = new JsonObject("{\"elements\":{},\"known\":{\"a\":" + EDGE + "}}");
-    ObservedRemoveSet heard = ObservedRemoveSet.ofJson(edge, NOW);
+    ObservedRemoveSet heard = set(edge, NOW);
     ObservedRemoveSet added = heard.add("a", "x", NOW);
     assertEquals(Set.of("x"), heard.merge(added).elements());
-    assertEquals(added, ObservedRemoveSet.ofJson(added.toJson(), NOW + 1), "others take it");
+    assertEquals(added, set(json(added, "a"), NOW + 1), "others take it");
   }
 
   @Test
   void anElementThatItsAuthorDoesNotKnowIsNone() {
     JsonObject forged = new JsonObject("{\"elements\":{\"x\":[[\"a\",5]]},\"known\":{\"a\":4}}");
-    assertThrows(RuntimeException.class, () -> ObservedRemoveSet.ofJson(forged, NOW));
+    assertThrows(RuntimeException.class, () -> set(forged, NOW));
   }
 
   /**
@@ -104,14 +105,14 @@ class BrokenClocksTest {
       Random random = new Random(seed);
       JsonObject json = (JsonObject) something(random, 0);
       try {
-        Register all = Register.of(Register.decode("a", json, NOW));
-        assertTrue(all.next("b", "over", NOW).time().compareTo(all.winner().get().time()) > 0);
+        LastWriteRegister all = register("a", json, NOW);
+        assertTrue(!all.covers(all.set("b", "1", NOW)));
         read++;
       } catch (RuntimeException e) {
         refused++;
       }
       try {
-        ObservedRemoveSet set = ObservedRemoveSet.ofJson(json, NOW);
+        ObservedRemoveSet set = set(json, NOW);
         assertTrue(set.merge(set.add("a", "mine", NOW)).elements().contains("mine"));
         read++;
       } catch (RuntimeException e) {
@@ -163,12 +164,12 @@ class BrokenClocksTest {
         } else if (peer == 1) {
           parts[1] = write(now + 366L * 86_400_000, 0);
         } else {
-          latest = "v" + step;
-          parts[peer] = Register.encode(merged(random, parts, now).next("p" + peer, latest, now));
+          latest = "" + step;
+          parts[peer] = json(merged(random, parts, now).set("p" + peer, latest, now), "p" + peer);
         }
         if (!latest.isEmpty()) {
           String seen = "seed " + seed + ", step " + step;
-          assertEquals(latest, merged(random, parts, now).winner().orElseThrow().value(), seen);
+          assertEquals(latest, merged(random, parts, now).winner().orElseThrow().json(), seen);
         }
       }
       assertTrue(now > NOW);
@@ -176,18 +177,18 @@ class BrokenClocksTest {
   }
 
   /** In any order, as peers hear of each other. */
-  private static Register merged(Random random, JsonObject[] parts, long now) {
-    List<Register> read = new ArrayList<>();
+  private static LastWriteRegister merged(Random random, JsonObject[] parts, long now) {
+    List<LastWriteRegister> read = new ArrayList<>();
     for (int i = 0; i < parts.length; i++) {
       if (parts[i] != null) {
         try {
-          read.add(Register.of(Register.decode("p" + i, parts[i], now)));
+          read.add(register("p" + i, parts[i], now));
         } catch (RuntimeException e) {
           assertTrue(i < 2, "an honest write is refused: " + parts[i]);
         }
       }
     }
     Collections.shuffle(read, random);
-    return read.stream().reduce(Register.EMPTY, Register::merge);
+    return read.stream().reduce(LastWriteRegister.EMPTY, LastWriteRegister::merge);
   }
 }
