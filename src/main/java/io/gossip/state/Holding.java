@@ -25,7 +25,7 @@ final class Holding {
   static final long PRESENT = Long.MAX_VALUE;
 
   /** Keys of one owner that a message can carry, deleted ones included. */
-  private static final int MAX_TOLD = 2_048;
+  static final int MAX_TOLD = 2_048;
 
   private static final int MAX_TOMBSTONES = 1_000;
 
@@ -40,6 +40,9 @@ final class Holding {
 
   /** The tombstones among the keys, oldest first; {@code null} while there is none. */
   private @Nullable NavigableSet<Held> tombstones;
+
+  /** Only of this peer's own state. */
+  private Quota.@Nullable Usage usage;
 
   private final Known known = new Known();
   private final long tombstoneMillis;
@@ -68,6 +71,11 @@ final class Holding {
     this.owner = owner;
     this.tombstoneMillis = tombstoneMillis;
     this.all = all;
+  }
+
+  /** Counts the values from now on. */
+  void countIn(Quota.Usage counts) {
+    usage = counts;
   }
 
   Known known() {
@@ -127,16 +135,6 @@ final class Holding {
     return bytes;
   }
 
-  /** Of {@link #values}, those of cluster managers ({@link StateEntry#CLUSTER}). */
-  int clusterValues() {
-    return clusterValues;
-  }
-
-  /** Of {@link #bytes}, those of cluster managers' keys. */
-  int clusterBytes() {
-    return clusterBytes;
-  }
-
   /** The clock was set forward by so much. */
   void later(long by) {
     Held[] moved = new Held[keys.length];
@@ -179,6 +177,9 @@ final class Holding {
     if (held.tombstone()) {
       countTombstone(held, times);
       return;
+    }
+    if (usage != null) {
+      usage.count(held.key(), held.size(), times);
     }
     int size = times * held.size();
     values += times;

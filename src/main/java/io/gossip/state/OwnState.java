@@ -17,19 +17,13 @@ import java.util.TreeMap;
 
 /** What this peer itself writes: versions, limits, and what others have to be told. */
 final class OwnState {
-  static final int MAX_KEYS = 1_000;
-  static final int MAX_BYTES = 64 * 1024;
   static final int MAX_KEY_BYTES = 255;
-
-  /** What a cluster manager may write beside that ({@link StateEntry#CLUSTER}). */
-  static final int MAX_CLUSTER_KEYS = 1_024;
-
-  static final int MAX_CLUSTER_BYTES = 1280 * 1024;
 
   /** Of one value: others take no larger one. */
   private static final int MAX_VALUE_BYTES = 64 * 1024;
 
   private final Holding holding;
+  private final Quota quota;
   private final StateConfig config;
   private final StateAuthenticator proofs;
   private StateVersion latest = StateVersion.ZERO;
@@ -37,8 +31,9 @@ final class OwnState {
   /** The keys of the last write. */
   private Set<String> last = Set.of();
 
-  OwnState(Holding holding, StateConfig config, StateAuthenticator proofs) {
+  OwnState(Holding holding, Quota quota, StateConfig config, StateAuthenticator proofs) {
     this.holding = holding;
+    this.quota = quota;
     this.config = config;
     this.proofs = proofs;
   }
@@ -111,7 +106,7 @@ final class OwnState {
       throw new IllegalArgumentException("a change must contain at least one key");
     }
     newValues.forEach((key, value) -> check(key, value, channel));
-    checkRoom(newValues);
+    quota.check(newValues);
     long endsAt = ttlMillis == 0 || ttlMillis > Held.NEVER - now ? Held.NEVER : now + ttlMillis;
     StateVersion version = latest.next();
     List<Held> written = new ArrayList<>(newValues.size());
@@ -172,44 +167,8 @@ final class OwnState {
               + " of names of 1 to 64 letters, digits or _.:-, was "
               + value.text());
     }
-    if (StateEntry.ofCluster(key) && value.length() > MAX_VALUE_BYTES) {
+    if (!Quota.ofApplication(key) && value.length() > MAX_VALUE_BYTES) {
       throw new LimitExceeded("the value of " + key, value.length(), MAX_VALUE_BYTES);
-    }
-  }
-
-  /** Applications and cluster managers each have their own room. */
-  private void checkRoom(Map<String, Bytes> newValues) {
-    int clusterBytes = holding.clusterBytes();
-    int clusterKeys = holding.clusterValues();
-    int bytes = holding.bytes() - clusterBytes;
-    int keys = holding.values() - clusterKeys;
-    for (Map.Entry<String, Bytes> each : newValues.entrySet()) {
-      Held old = holding.get(each.getKey());
-      int more = Held.size(each.getKey(), each.getValue()) - (old == null ? 0 : old.size());
-      int added = old == null || old.tombstone() ? 1 : 0;
-      if (StateEntry.ofCluster(each.getKey())) {
-        clusterBytes += more;
-        clusterKeys += added;
-      } else {
-        bytes += more;
-        keys += added;
-      }
-    }
-    within("the state of this peer", bytes, MAX_BYTES, keys, MAX_KEYS);
-    within(
-        "the state of this peer's cluster manager",
-        clusterBytes,
-        MAX_CLUSTER_BYTES,
-        clusterKeys,
-        MAX_CLUSTER_KEYS);
-  }
-
-  private static void within(String what, int bytes, int mostBytes, int keys, int mostKeys) {
-    if (bytes > mostBytes) {
-      throw new LimitExceeded(what, bytes, mostBytes);
-    }
-    if (keys > mostKeys) {
-      throw new LimitExceeded(what, keys, mostKeys, "keys");
     }
   }
 }

@@ -28,12 +28,9 @@ final class Owners {
   /** By so much others may be ahead of that moment where the own clock says nothing. */
   private static final long MAX_AHEAD_UNSET_MILLIS = 10 * MAX_AHEAD_MILLIS;
 
-  /** Twice what an owner may have: while it changes, old and new keys may both be held. */
-  private static final int MAX_KEYS = 4 * OwnState.MAX_KEYS;
-
-  private static final int MAX_BYTES = 2 * OwnState.MAX_BYTES;
-
-  // Released peers accept the same amounts, so the quotas in OwnState must stay below these.
+  // Released peers accept the same amounts of one owner, so no Quota may exceed these.
+  private static final int MAX_KEYS = 4_000;
+  static final int MAX_BYTES = 128 * 1024;
   private static final int MAX_CLUSTER_KEYS = 2_048;
   private static final int MAX_CLUSTER_BYTES = 2 * 1024 * 1024;
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -21,6 +22,7 @@ import java.util.function.Predicate;
 public final class States {
   private final String self;
   private final Owners owners;
+  private final Quota quota;
   private final OwnState own;
   private final Exchange exchange;
   private final Announcer announcer;
@@ -40,7 +42,8 @@ public final class States {
     this.owners = new Owners(config, present);
     this.proofs = new StateAuthenticator(signing);
     Holding mine = owners.create(self);
-    this.own = new OwnState(mine, config, proofs);
+    this.quota = new Quota(mine);
+    this.own = new OwnState(mine, quota, config, proofs);
     this.announcer = new Announcer(mine, listener);
     this.exchange = new Exchange(self, config, owners);
   }
@@ -77,8 +80,7 @@ public final class States {
    * @param ttlMillis it lives; 0 for ever
    * @param channel whose members alone are shown it; empty for all
    * @return what others have to be told
-   * @throws io.gossip.member.LimitExceeded beyond 64 KiB or 1,000 keys, for cluster managers beyond
-   *     1.25 MiB or 1,024 keys; nothing is changed
+   * @throws io.gossip.member.LimitExceeded if the key's quota is full; nothing is changed
    * @throws IllegalArgumentException if the key or the channel is malformed
    */
   public OfOwner set(long now, String key, Bytes value, long ttlMillis, String channel) {
@@ -105,6 +107,16 @@ public final class States {
     rejoined(now, before);
     owners.makeRoom(now, announcer);
     return change;
+  }
+
+  /** Whether a register or set can be written without taking room from the application's keys. */
+  public boolean hasSpareRoom(String key, Bytes value) {
+    return quota.hasSpareRoom(key, value);
+  }
+
+  /** Describes a limit of this peer's keys that the application has nearly reached. */
+  public Optional<String> nearlyFull() {
+    return quota.nearlyFull();
   }
 
   /** The version up to which an owner's state is held without a gap; zero if nothing is. */
