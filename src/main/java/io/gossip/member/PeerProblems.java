@@ -26,6 +26,8 @@ public final class PeerProblems {
   public static final String EVENTS_MISSED = "events-missed";
   public static final String RETIRED_KEY = "retired-key";
   public static final String VERTX_MODULES = "vertx-modules";
+  public static final String STATE_QUOTA = "state-quota";
+  public static final String VALUES_AT_RISK = "values-at-risk";
 
   /** The subject of a catch-up that follows the wait for the seeds, and withholds no problem. */
   public static final String START = "start";
@@ -59,6 +61,16 @@ public final class PeerProblems {
                   "Check the host's network interfaces, and the options host and advertiseHost.")),
           entry(Condition.CONFLICT, critical("Name conflict", "")),
           entry(Condition.STATE_FULL, critical("Shared state is full", "")),
+          entry(
+              VALUES_AT_RISK,
+              critical(
+                  "This peer cannot keep registers or sets",
+                  "Delete registers, sets or keys of this peer with 'gossip state delete', or add a member. Do not restart this peer first: it may have the last copy.")),
+          entry(
+              STATE_QUOTA,
+              warning(
+                  "This peer's state is nearly full",
+                  "Writes beyond the limit fail, and no option raises it. Find the keys with 'gossip state list', and delete some or make them smaller.")),
           entry(Condition.PARTITION, critical("A partition is suspected", "")),
           entry(
               Condition.SEED,

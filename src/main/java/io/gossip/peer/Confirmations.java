@@ -43,6 +43,9 @@ final class Confirmations {
   /** A member that closes this many comparisons without a response has no shared state. */
   private static final int REFUSALS = 2;
 
+  /** The members that are asked if one confirmation is enough. One of them may have failed. */
+  private static final int CANDIDATES = 2;
+
   private final LayerDoor door;
   private final States states;
   private final LongSupplier tokens;
@@ -70,9 +73,13 @@ final class Confirmations {
     StateVersion streamed = StateVersion.ZERO;
   }
 
-  /** A version that a caller waits for, and the members that have not confirmed it. */
+  /**
+   * A version that a caller waits for, and the members that have not confirmed it.
+   *
+   * @param any whether one of these members is enough
+   */
   private record Awaited(
-      long token, StateVersion version, long since, long until, Set<String> missing) {}
+      long token, StateVersion version, long since, long until, Set<String> missing, boolean any) {}
 
   private record Comparison(String member, MemberAddress address, StateVersion version) {}
 
@@ -95,18 +102,46 @@ final class Confirmations {
    */
   long await(
       long now, StateVersion version, long millis, boolean asked, StateVersion before, Door out) {
-    Set<String> missing = missing(now, version);
-    if (missing.isEmpty()) {
+    long since = asked ? now : now - RESEND_MILLIS;
+    long until = Millis.plus(now, millis);
+    return await(
+        now,
+        new Awaited(tokens.getAsLong(), version, since, until, missing(now, version), false),
+        before,
+        out);
+  }
+
+  private long await(long now, Awaited wait, StateVersion before, Door out) {
+    if (wait.missing().isEmpty()) {
       return 0;
     }
-    long since = asked ? now : now - RESEND_MILLIS;
-    long token = tokens.getAsLong();
-    awaited.add(new Awaited(token, version, since, Millis.plus(now, millis), missing));
-    if (!asked) {
+    awaited.add(wait);
+    if (wait.since() < now) {
       giveAgain(now, before, out);
     }
     wake(out);
-    return token;
+    return wait.token();
+  }
+
+  /** Like {@link #await}, but one other member is enough. Returns 0 if there is none. */
+  long awaitAny(long now, StateVersion version, long millis, StateVersion before, Door out) {
+    Set<String> candidates = new TreeSet<>();
+    door.pick(now, CANDIDATES, member -> sharesState(member.name()))
+        .forEach(member -> candidates.add(member.name()));
+    if (candidates.isEmpty()) { // The random choice can miss the only member that fits.
+      missing(now, version).stream().limit(CANDIDATES).forEach(candidates::add);
+    }
+    long until = Millis.plus(now, millis);
+    return await(
+        now,
+        new Awaited(tokens.getAsLong(), version, now - RESEND_MILLIS, until, candidates, true),
+        before,
+        out);
+  }
+
+  private boolean sharesState(String member) {
+    Holder holder = holders.get(member);
+    return door.ours(member) && (holder == null || !holder.stateless);
   }
 
   /** The clock was set forward: the remaining waiting times stay as they were. */
@@ -118,7 +153,8 @@ final class Confirmations {
                 wait.version(),
                 wait.since() + by,
                 Millis.plus(wait.until(), by),
-                wait.missing()));
+                wait.missing(),
+                wait.any()));
   }
 
   private void wake(Door out) {
@@ -156,7 +192,7 @@ final class Confirmations {
     }
     for (Awaited wait : awaited) {
       if (!wait.version().after(version)) {
-        wait.missing().remove(member);
+        wait.missing().removeIf(name -> wait.any() || name.equals(member));
       }
     }
     endComplete(now, out);
@@ -181,7 +217,7 @@ final class Confirmations {
   private void endComplete(long now, Door out) {
     for (Awaited wait : List.copyOf(awaited)) {
       if (wait.missing().isEmpty()) {
-        wait.missing().addAll(missing(now, wait.version()));
+        wait.missing().addAll(wait.any() ? Set.of() : missing(now, wait.version()));
         if (wait.missing().isEmpty()) {
           awaited.remove(wait);
           out.confirmed(wait.token(), List.of());

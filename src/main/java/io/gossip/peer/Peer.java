@@ -91,8 +91,7 @@ public final class Peer {
     this.partitions = new Partitions(swim.door(), reachability, responders, percent, this::suspect);
     this.replacements = new Replacements(swim, responders, partitions::there, config.remembered());
     swim.replaceUnseenWith(replacements::replaceUnseen);
-    this.standing =
-        new PeerDiagnosis(swim, config, reachability, responders, replacements, state.states());
+    this.standing = new PeerDiagnosis(swim, config, reachability, responders, replacements, state);
     reachability.onCrash(partitions::crashed);
     this.publisher = new Publisher(run, swim, tags, partitions);
     this.firstJoin = new FirstJoin(swim, state);

@@ -14,7 +14,6 @@ import io.gossip.protocol.NotListed;
 import io.gossip.protocol.RejectedKey;
 import io.gossip.protocol.Swim;
 import io.gossip.protocol.Transport;
-import io.gossip.state.States;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -43,7 +42,9 @@ final class PeerDiagnosis {
           PeerProblems.PREVIOUS_CLUSTER,
           PeerProblems.LEFT_BEHIND,
           Condition.SIGNING_KEY,
-          Condition.STATE_FULL);
+          Condition.STATE_FULL,
+          PeerProblems.STATE_QUOTA,
+          PeerProblems.VALUES_AT_RISK);
 
   /** The number of probe intervals without any response after which isolation is reported. */
   private static final int SILENT_PROBES = 8;
@@ -74,7 +75,7 @@ final class PeerDiagnosis {
   private final Reachability reachability;
   private final Responders responders;
   private final Replacements replacements;
-  private final States states;
+  private final SharedState state;
   private final LoneService lone;
   private final List<String> seeds;
   private final long probeMillis;
@@ -113,9 +114,9 @@ final class PeerDiagnosis {
       Reachability reachability,
       Responders responders,
       Replacements replacements,
-      States states) {
+      SharedState state) {
     this.replacements = replacements;
-    this.states = states;
+    this.state = state;
     this.reachability = reachability;
     this.responders = responders;
     this.swim = swim;
@@ -393,13 +394,22 @@ final class PeerDiagnosis {
           "name conflict: another member at " + rival + " also uses the name " + door.self();
       troubles.add(PeerProblems.of(Condition.CONFLICT, text).withAdvice("Rename one of them."));
     }
-    List<String> withoutRoom = states.withoutRoom();
+    List<String> withoutRoom = state.states().withoutRoom();
     if (!withoutRoom.isEmpty()) {
       String text =
           "the state of %s does not fit into stateMaxBytes, so this peer misses keys and event bus consumers"
               .formatted(names(withoutRoom));
       String advice = "Raise stateMaxBytes on all members, or publish less state.";
       troubles.add(PeerProblems.of(Condition.STATE_FULL, "", text, advice, withoutRoom));
+    }
+    state
+        .states()
+        .nearlyFull()
+        .ifPresent(text -> troubles.add(PeerProblems.of(PeerProblems.STATE_QUOTA, text)));
+    List<String> unkept = state.unkept();
+    if (!unkept.isEmpty()) {
+      String text = "no live member holds " + names(unkept) + ", and this peer's quota is full";
+      troubles.add(PeerProblems.of(PeerProblems.VALUES_AT_RISK, text));
     }
     door.rejectedKeys(now).forEach(claim -> troubles.add(rejectedKey(claim)));
     // The first lookups fail in quick succession, before a join through another seed can end.

@@ -61,6 +61,9 @@ final class SharedState {
   /** Until who is one of ours has been seen: the first ack tells. */
   private static final long AFTER_JOIN_MILLIS = 1_000;
 
+  /** Bounds the delay of a write while the other members are unreachable, but not failed yet. */
+  private static final long HAND_OVER_MILLIS = 1_000;
+
   /** Between two questions to owners about what others say of them. */
   private static final long DOUBT_MILLIS = 1_000;
 
@@ -77,6 +80,7 @@ final class SharedState {
   private final StateRepair repair;
   private final Confirmations confirmations;
   private final StateCatchUp catchUp;
+  private final ValueKeeper keeper;
   private long lastToken;
 
   /** Owners who want to know up to where we hold their state. */
@@ -104,6 +108,27 @@ final class SharedState {
     this.repair = new StateRepair(door, states);
     this.confirmations = new Confirmations(door, states, this::nextToken);
     this.catchUp = new StateCatchUp(door, states);
+    this.keeper = new ValueKeeper(door, states, new KeptKeys(), random);
+  }
+
+  private final class KeptKeys implements ValueKeeper.OwnKeys {
+    @Override
+    public void write(long now, String key, Bytes value) {
+      StateVersion last = states.known(door.self());
+      OfOwner change = states.set(now, key, value, 0, "");
+      before = last;
+      spread(now, change, false);
+    }
+
+    @Override
+    public void erase(long now, String key) {
+      SharedState.this.erase(now, key);
+    }
+  }
+
+  /** The keys of the registers and sets that this peer has to keep, but has no room for. */
+  List<String> unkept() {
+    return keeper.unkept();
   }
 
   States states() {
@@ -112,6 +137,7 @@ final class SharedState {
 
   void start(long now, List<StateEntry> remembered, Door out) {
     states.start(now, config.enabled() ? remembered : List.of());
+    states.list(now).forEach(entry -> keeper.changed(now, entry));
     settle(now, out);
   }
 
@@ -162,6 +188,13 @@ final class SharedState {
     return confirmations.await(now, version, millis, wasAsked, before, out);
   }
 
+  /** See {@link StateCommands#handOver}. */
+  long handOver(long now, String key, Door out) {
+    return keeper.ownsPart(key)
+        ? confirmations.awaitAny(now, states.known(door.self()), HAND_OVER_MILLIS, before, out)
+        : 0;
+  }
+
   /**
    * Waits until this peer holds all that another member held at a moment after this call.
    *
@@ -196,8 +229,19 @@ final class SharedState {
     return present <= SMALL_GROUP || 10 * states.totals().owners() >= 9 * present;
   }
 
-  /** False if there is no such key. */
+  /** False if there is no such key. See {@link StateCommands#delete}. */
   boolean delete(long now, String key, Door out) {
+    Optional<Bytes> deletion = keeper.deletion(now, key);
+    if (deletion.isPresent()) {
+      set(now, key, deletion.get(), 0, "", out);
+      return true;
+    }
+    boolean erased = !keeper.ownsPart(key) && erase(now, key);
+    settle(now, out);
+    return erased;
+  }
+
+  private boolean erase(long now, String key) {
     StateVersion last = states.known(door.self());
     OfOwner change = states.delete(now, key);
     if (change == null) {
@@ -205,7 +249,6 @@ final class SharedState {
     }
     before = last;
     spread(now, change, false);
-    settle(now, out);
     return true;
   }
 
@@ -282,6 +325,7 @@ final class SharedState {
   /** After each input: tells the owners who want to know it what we hold of theirs. */
   void after(long now, Door out) {
     catchUp.look(now, out);
+    keeper.schedule(out);
     for (String owner : curious) {
       MemberRecord member = door.member(now, owner);
       if (member != null) {
@@ -337,6 +381,9 @@ final class SharedState {
         if (why == Unfit.UNSIGNED && passOn) {
           askOwner(now, change, out);
         }
+      } else if (change.owner().equals(door.self())) {
+        keeper.inherit(now, change);
+        states.received(now, change);
       } else if (states.received(now, change)) {
         changedAt = now;
         news = true;
@@ -397,7 +444,9 @@ final class SharedState {
 
   void streamReceived(long now, long token, MemberAddress from, StateMessage request, Door out) {
     if (request instanceof StateDigest digest && config.enabled()) {
+      keeper.prepareAnswer(now, digest);
       out.reply(token, states.answer(now, digest));
+      settle(now, out);
     } else {
       out.closeStream(token);
       if (request instanceof StateDelta delta && config.enabled()) {
@@ -467,6 +516,8 @@ final class SharedState {
       compare(now, out);
     } else if (wakeup instanceof StateWakeup.JoinedDue due) {
       joined(due, now, out);
+    } else if (wakeup instanceof StateWakeup.ReviewDue) {
+      keeper.review(now, !door.seeking() && !catchingUp());
     }
     states.pass(now);
     settle(now, out);
@@ -498,11 +549,14 @@ final class SharedState {
 
   void changedCluster(long now, Door out) {
     states.forgetUnconfirmed(now);
+    changes.forEach(entry -> keeper.changed(now, entry));
+    keeper.abandonDropped();
     settle(now, out);
   }
 
   void changed(long now, MemberChange change) {
     confirmations.changed(change.record().name());
+    keeper.memberChanged(now, change.record().name());
     if (config.enabled()) {
       catchUp.changed(now, change);
     }
@@ -517,12 +571,35 @@ final class SharedState {
   }
 
   /**
+   * Publishes the changes of this input. The parts that replace lost ones come first, so that
+   * neither a listener nor the store is ever without them.
+   */
+  private void publishChanges(long now, Door out) {
+    List<StateEntry> made = takeChanges(now);
+    keeper.restore(now);
+    List<StateEntry> restored = takeChanges(now);
+    restored.forEach(out::stateChanged);
+    for (StateEntry entry : made) {
+      if (restored.stream()
+          .noneMatch(own -> own.peer().equals(entry.peer()) && own.key().equals(entry.key()))) {
+        out.stateChanged(entry);
+      }
+    }
+  }
+
+  private List<StateEntry> takeChanges(long now) {
+    List<StateEntry> taken = List.copyOf(changes);
+    changes.clear();
+    taken.forEach(entry -> keeper.changed(now, entry));
+    return taken;
+  }
+
+  /**
    * Tells what has changed, and asks to be woken when the next key expires. Rounds begin with the
    * first key: a group without state has none.
    */
   private void settle(long now, Door out) {
-    changes.forEach(out::stateChanged);
-    changes.clear();
+    publishChanges(now, out);
     if (!comparing && config.enabled() && config.repairMillis() > 0 && !states.isEmpty()) {
       comparing = true;
       out.wakeAfter(random.nextLong(config.repairMillis()), new StateWakeup.RepairDue());

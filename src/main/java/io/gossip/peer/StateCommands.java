@@ -29,7 +29,7 @@ public final class StateCommands {
    * @param value JSON, not empty
    * @param ttlMillis it lives; 0 for ever
    * @param channel whose members alone are shown it; empty for all
-   * @throws io.gossip.member.LimitExceeded beyond 64 KiB or 1,000 keys; nothing is changed
+   * @throws io.gossip.member.LimitExceeded if the key's quota is full; nothing is changed
    * @throws IllegalArgumentException if the key or the channel is malformed
    */
   public StateEntry set(
@@ -67,6 +67,16 @@ public final class StateCommands {
   }
 
   /**
+   * Waits up to a second until another member has this peer's change of a register or set, so that
+   * the change survives a crash; {@link PeerEffects#confirmed} comes then.
+   *
+   * @return the token that it comes with; 0 for an ordinary key, or if no other member is alive
+   */
+  public long handOver(long now, String key, PeerEffects out) {
+    return inputs.call(now, out, door -> state.handOver(now, key, door));
+  }
+
+  /**
    * Waits until this peer holds all that another member held at a moment after this call; {@link
    * PeerEffects#confirmed} comes then.
    *
@@ -77,7 +87,10 @@ public final class StateCommands {
     return inputs.call(now, out, door -> state.catchUp(now, patient, door));
   }
 
-  /** Deletes an own key; false if there is none. */
+  /**
+   * Deletes an own key; false if there is none. The key of a register or set stands for the value,
+   * whoever has written it: this peer's key then records the deletion.
+   */
   public boolean delete(long now, String key, PeerEffects out) {
     return inputs.call(now, out, door -> state.delete(now, key, door));
   }

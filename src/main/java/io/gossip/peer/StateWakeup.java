@@ -23,6 +23,9 @@ sealed interface StateWakeup extends Wakeup.OfLayer {
   /** A member may be there now whose state we can take over. */
   record CatchUpDue() implements StateWakeup {}
 
+  /** Registers and sets may have too few or too many holders. */
+  record ReviewDue() implements StateWakeup {}
+
   /** Something expires. */
   record ExpiryDue(long at) implements StateWakeup {}
 }

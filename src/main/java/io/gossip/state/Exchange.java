@@ -118,6 +118,16 @@ final class Exchange {
     return within(now, lacking, List.of());
   }
 
+  /** Whether a peer that knows an owner up to a version has or gets what is held of that owner. */
+  boolean reaches(long now, String owner, StateVersion theirs) {
+    Holding holding = owners.get(owner);
+    if (holding == null || holding.stale()) {
+      return false;
+    }
+    return theirs.generation() == holding.known().complete().generation()
+        || (told(now, holding) && lacks(holding, theirs));
+  }
+
   private static boolean lacks(Holding holding, StateVersion version) {
     return holding.known().complete().after(version) && holding.whole();
   }

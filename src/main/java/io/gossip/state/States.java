@@ -119,6 +119,11 @@ public final class States {
     return quota.nearlyFull();
   }
 
+  /** Whether a peer that knows an owner up to a version has or gets what is held of that owner. */
+  public boolean reaches(long now, String owner, StateVersion theirs) {
+    return exchange.reaches(now, owner, theirs);
+  }
+
   /** The version up to which an owner's state is held without a gap; zero if nothing is. */
   public StateVersion known(String owner) {
     return owners.known(owner);

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Cluster-wide settings. Any peer can write a setting, and the last write wins. {@link
  * GossipConfigStoreFactory} makes the settings available to a {@code ConfigRetriever}. Each setting
- * is stored in the shared state of the peer that wrote it, and lasts as long as that state.
+ * is a {@link SharedRegister}, and outlives the peer that wrote it.
  *
  * <p>This class is thread-safe; use one instance per peer. Operations fail with the same codes as
  * {@link GossipClient}.
