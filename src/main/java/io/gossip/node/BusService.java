@@ -35,6 +35,7 @@ import io.gossip.bus.internal.PeerStatus;
 import io.gossip.bus.internal.ServicesEndpoint;
 import io.gossip.bus.internal.Shutdown.PeerSteps;
 import io.gossip.bus.internal.Shutdown.Reason;
+import io.gossip.crdt.ValueType;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.PeerProblems;
 import io.gossip.member.Problem;
@@ -322,8 +323,13 @@ final class BusService {
         .compose(entry -> onceStored(persist(entry), entry));
   }
 
+  /** Stores a change. That of a register or set also has to reach another member. */
   private Future<?> persist(JsonObject entry) {
-    return bus.request(addresses.storageState(), entry, STORE_WRITE_MILLIS);
+    String key = entry.getString("key");
+    Future<?> stored = bus.request(addresses.storageState(), entry, STORE_WRITE_MILLIS);
+    return ValueType.of(key).isEmpty()
+        ? stored
+        : node.state().handOver(key).compose(handedOver -> stored);
   }
 
   /**
@@ -338,23 +344,24 @@ final class BusService {
 
   private Future<JsonObject> deleteState(Object body) {
     String key = StateRequests.delete(body);
-    // Submit both calls together, so that no later request runs between them.
-    Future<Optional<StateEntry>> last = node.state().get("", key);
-    return node.state()
-        .delete(key)
+    // Submit the calls together, so that no later request runs between them.
+    Future<Optional<StateEntry>> before = node.state().get("", key);
+    Future<Boolean> deleted = node.state().delete(key);
+    // The key of a register or set remains, and records the deletion.
+    Future<Optional<StateEntry>> after = node.state().get("", key);
+    return Future.all(before, deleted, after)
         .compose(
-            deleted ->
-                deleted
-                    ? last
-                    : Future.failedFuture(
-                        FailureCode.NOT_FOUND.failure("this peer has no key " + key)))
-        .compose(
-            found ->
-                found
-                    .map(entry -> persist(StateJson.encode(entry.deleted())))
-                    .map(write -> onceStored(write, new JsonObject()))
-                    // A leave has already deleted this transient key from the store.
-                    .orElseGet(() -> Future.succeededFuture(new JsonObject())));
+            all -> {
+              if (!deleted.result()) {
+                throw FailureCode.NOT_FOUND.failure("this peer has no key " + key);
+              }
+              return after
+                  .result()
+                  .or(() -> before.result().map(StateEntry::deleted))
+                  .map(entry -> onceStored(persist(StateJson.encode(entry)), new JsonObject()))
+                  // A leave has already deleted this transient key from the store.
+                  .orElseGet(() -> Future.succeededFuture(new JsonObject()));
+            });
   }
 
   private Future<JsonObject> getState(Object body) {

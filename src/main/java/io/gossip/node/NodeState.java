@@ -87,7 +87,21 @@ public final class NodeState {
     return node.call(running -> running.confirmed(version, millis));
   }
 
-  /** Deletes a key of this node. The result is false if the key does not exist. */
+  /** See {@link StateCommands#handOver}. It never fails, because the change is in effect. */
+  Future<?> handOver(String key) {
+    return node.call(
+            running ->
+                running
+                    .parts()
+                    .confirmations()
+                    .await(state(running).handOver(running.now(), key, running.effects())))
+        .otherwiseEmpty();
+  }
+
+  /**
+   * Deletes a key of this node. The result is false if the key does not exist. The key of a
+   * register or set deletes that value on all members.
+   */
   public Future<Boolean> delete(String key) {
     return node.get(running -> running.delete(key));
   }

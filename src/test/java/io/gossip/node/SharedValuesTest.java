@@ -2,13 +2,16 @@ package io.gossip.node;
 
 import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gossip.client.Register;
 import io.gossip.client.SharedRegister;
 import io.gossip.client.SharedSet;
+import io.gossip.client.StateClient;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -51,6 +54,34 @@ class SharedValuesTest {
     await(a.set("right"));
     Waiting.until(peers.vertx(), 20, () -> a.get().map(read -> a.refused()), n -> n == 1);
     assertEquals("right", a.get().await(10, TimeUnit.SECONDS).winner().orElseThrow().value());
+  }
+
+  @Test
+  void valuesOutliveTheirWriterOnAMemberWithoutAClient() throws Exception {
+    GossipVerticle agent = peers.start(LoopbackPeers.quick("agent"));
+    List<String> seeds = List.of("127.0.0.1:" + agent.actualPort());
+    GossipVerticle writer = peers.start(LoopbackPeers.quick("writer").setSeeds(seeds));
+    await(peers.client("writer").state().register("flag").set(false));
+    await(peers.client("writer").state().sharedSet("admins").add("ada"));
+    await(peers.vertx().undeploy(writer.deploymentID()));
+
+    peers.start(LoopbackPeers.quick("writer").setSeeds(seeds));
+    StateClient restarted = peers.client("writer").state();
+    assertEquals(Optional.of(false), await(restarted.register("flag").get()).value());
+    await(restarted.sharedSet("admins").add("bob"));
+    assertEquals(Set.of("ada", "bob"), await(restarted.sharedSet("admins").elements()));
+  }
+
+  @Test
+  void deletingTheKeyDeletesTheValueOfAnotherWriter() throws Exception {
+    peers.group("a", "b");
+    SharedRegister a = peers.client("a").state().register("flag");
+    await(a.set(true));
+    StateClient b = peers.client("b").state();
+    Waiting.until(peers.vertx(), 20, b.register("flag")::get, read -> read.value().isPresent());
+    await(b.delete("register:flag"));
+    Waiting.until(peers.vertx(), 20, a::get, read -> read.value().isEmpty());
+    assertThrows(Exception.class, () -> await(b.delete("register:flag")));
   }
 
   @Test
