@@ -21,7 +21,7 @@ final class Lifecycle {
   private static final int INCIDENTS = 5;
 
   /** The time that a join may take, once the seed's name has an address. */
-  private static final long JOIN_MILLIS = 3_000;
+  static final long JOIN_MILLIS = 3_000;
 
   private static final long SETTLE_MILLIS = 75_000;
   private static final long CALL_MILLIS = 30_000;

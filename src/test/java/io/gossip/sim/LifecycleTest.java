@@ -15,7 +15,7 @@ class LifecycleTest {
   }
 
   private static List<LifecycleWorkload> workloads(Simulation sim) {
-    return List.of(new EventCalls(sim), new MessageCalls(sim));
+    return List.of(new EventCalls(sim), new MessageCalls(sim), new ValueCalls(sim));
   }
 
   @ParameterizedTest(name = "seed {0}")
