@@ -1,7 +1,7 @@
 package io.gossip.peer;
 
 import io.gossip.message.serf.UserEvent;
-import io.gossip.serf.EventSender;
+import io.gossip.serf.Serf;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -10,12 +10,12 @@ import org.jspecify.annotations.NullMarked;
 /** A user event in the {@link Outbox}. Its own application receives it when the call succeeds. */
 @NullMarked
 final class OutgoingEvent implements Outbox.Broadcast {
-  private final EventSender sender;
+  private final Serf serf;
   private final Consumer<UserEvent> succeeded;
   private UserEvent event;
 
-  OutgoingEvent(EventSender sender, UserEvent draft, Consumer<UserEvent> succeeded) {
-    this.sender = sender;
+  OutgoingEvent(Serf serf, UserEvent draft, Consumer<UserEvent> succeeded) {
+    this.serf = serf;
     this.event = draft;
     this.succeeded = succeeded;
   }
@@ -27,9 +27,7 @@ final class OutgoingEvent implements Outbox.Broadcast {
 
   @Override
   public Optional<BooleanSupplier> offer(long now, Door out) {
-    Optional<EventSender.Accepted> accepted = sender.offer(now, event, out);
-    accepted.ifPresent(result -> event = result.event());
-    return accepted.map(EventSender.Accepted::sent);
+    return serf.offerEvent(now, event, accepted -> event = accepted, out);
   }
 
   @Override

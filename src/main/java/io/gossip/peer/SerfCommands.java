@@ -57,8 +57,8 @@ public final class SerfCommands {
       boolean coalesce,
       Consumer<UserEvent> heard,
       PeerEffects out) {
-    UserEvent draft = serf.sender().draft(name, payload, coalesce);
-    inputs.run(now, out, door -> events.add(now, new OutgoingEvent(serf.sender(), draft, heard)));
+    UserEvent draft = serf.draftEvent(name, payload, coalesce);
+    inputs.run(now, out, door -> events.add(now, new OutgoingEvent(serf, draft, heard)));
   }
 
   /**

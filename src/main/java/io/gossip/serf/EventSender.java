@@ -9,6 +9,7 @@ import io.gossip.protocol.Lane;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -16,14 +17,7 @@ import org.jspecify.annotations.NullMarked;
  * to be sent: after a wait, an earlier time would be outside the receivers' window.
  */
 @NullMarked
-public final class EventSender {
-  /**
-   * An event that is part of the next send.
-   *
-   * @param sent tells whether it has been sent
-   */
-  public record Accepted(UserEvent event, BooleanSupplier sent) {}
-
+final class EventSender {
   private final Ground ground;
   private final LamportClock clock;
   private final UserEvents events;
@@ -42,7 +36,7 @@ public final class EventSender {
    *
    * @throws LimitExceeded if it is too long to be sent
    */
-  public UserEvent draft(String name, Bytes payload, boolean coalesce) {
+  UserEvent draft(String name, Bytes payload, boolean coalesce) {
     int limit = ground.config().eventBytes();
     int size = name.getBytes(StandardCharsets.UTF_8).length + payload.length();
     if (size > limit) {
@@ -51,8 +45,13 @@ public final class EventSender {
     return new UserEvent(clock.time(), name, payload, coalesce);
   }
 
-  /** Adds an event to the next send; empty if it must wait, because members could lose it. */
-  public Optional<Accepted> offer(long now, UserEvent draft, SerfEffects out) {
+  /**
+   * Adds an event to the next send, unless it must wait because members could lose it.
+   *
+   * @param accepted is given the event with its final time and its ID
+   * @return as for {@link io.gossip.protocol.LayerDoor#offer}
+   */
+  Optional<BooleanSupplier> offer(long now, UserEvent draft, Consumer<UserEvent> accepted, SerfEffects out) {
     if (!check.current(now, out) || (ground.door().others() > 0 && events.holdsBack(now))) {
       return Optional.empty();
     }
@@ -66,7 +65,8 @@ public final class EventSender {
     if (sent.isPresent()) {
       last = id;
       events.keepOwn(now, event, out);
+      accepted.accept(event);
     }
-    return sent.map(transmission -> new Accepted(event, transmission));
+    return sent;
   }
 }

@@ -6,6 +6,7 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEventType;
 import io.gossip.message.TagCodec;
 import io.gossip.message.serf.SerfPayloads;
+import io.gossip.message.serf.UserEvent;
 import io.gossip.protocol.Lane;
 import io.gossip.protocol.Layer;
 import io.gossip.protocol.LayerDoor;
@@ -13,8 +14,11 @@ import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.Wakeup;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -219,8 +223,15 @@ public final class Serf implements Layer, DialectRules {
     intents.join();
   }
 
-  public EventSender sender() {
-    return sender;
+  /** See {@link EventSender#draft}. */
+  public UserEvent draftEvent(String name, Bytes payload, boolean coalesce) {
+    return sender.draft(name, payload, coalesce);
+  }
+
+  /** See {@link EventSender#offer}. */
+  public Optional<BooleanSupplier> offerEvent(
+      long now, UserEvent draft, Consumer<UserEvent> accepted, SerfEffects out) {
+    return sender.offer(now, draft, accepted, out);
   }
 
   @Override

@@ -73,7 +73,7 @@ class EventRepairTest {
     }
     MemberAddress own = MemberAddress.parse("10.1.0.1:7946");
     swim.startAmong(now, new Identity("self", own, Bytes.EMPTY, VERSIONS), group, out);
-    serf.sender().offer(now, serf.sender().draft("deploy", Bytes.EMPTY, false), out);
+    serf.offerEvent(now, serf.draftEvent("deploy", Bytes.EMPTY, false), _ -> {}, out);
     look();
     for (int i = 0; i < MANY - 1; i++) {
       differs(i);
