@@ -36,8 +36,7 @@ class LimitsTest {
     "'User event, name and payload',serf.SerfConfig,EVENT_BYTES",
     "Query including filters,serf.SerfConfig,QUERY_BYTES",
     "Query response,serf.SerfConfig,QUERY_BYTES",
-    "User events queued before joining,serf.UserEvents,MAX_WAITING",
-    "Unsent user events,serf.EventOutbox,MAX_EVENTS",
+    "Unsent user events or broadcast messages,peer.Outbox,MAX_BROADCASTS",
     "User events kept for repair,serf.EventBuffer,WINDOW",
     "Message to one member,peer.Messages,MAX_BYTES",
     "'Request to one member, or its response',bus.DirectRequest,MAX_PAYLOAD_BYTES",
@@ -47,7 +46,7 @@ class LimitsTest {
     "Unsent requests and messages,node.transport.OutboundCalls,MAX_QUEUED_BYTES_PER_MEMBER",
     "Requests in progress at a member,node.transport.Endpoints,MAX_IN_PROGRESS_BYTES",
     "Unsent responses,node.transport.InboundCalls,MAX_UNWRITTEN_BYTES",
-    "Unsent queries or broadcast messages,protocol.queue.Lanes,MAX_DEPTH",
+    "Unsent queries,protocol.queue.Lanes,MAX_DEPTH",
     "Broadcast messages kept for resending,protocol.queue.Rumours,MAX_HEARD",
     "'Concurrent loads, releases, or timers of one queue',keyed.Pace,MIN_CALLS",
     "'Concurrent loads, releases, or timers of one queue',keyed.Pace,MAX_CALLS",
@@ -101,7 +100,7 @@ class LimitsTest {
   @ParameterizedTest
   @CsvSource({
     "UDP receive buffer,node.transport.PacketSocket,KERNEL_BUFFER,1024,KiB",
-    "Unsent user events,serf.EventOutbox,MAX_BYTES,1024,KiB",
+    "Unsent user events or broadcast messages,peer.Outbox,MAX_BYTES,1024,KiB",
     "User events kept for repair,serf.EventBuffer,HISTORY_MILLIS,1000,s",
     "User events kept for repair,serf.EventBuffer,MAX_BYTES,1048576,MiB",
     "Events and messages held during a start,node.Deliveries,MAX_HELD_BYTES,1048576,MiB",
