@@ -1,5 +1,6 @@
 package io.gossip.serf;
 
+import io.gossip.member.MemberState;
 import io.gossip.protocol.LayerDoor;
 import java.util.HashSet;
 import java.util.Set;
@@ -49,13 +50,13 @@ final class ClockCheck {
 
   /** Called after every input. */
   void update(long now) {
-    if (door.others() == 0) {
-      contactAt = now;
-    } else if (silent(now)) {
+    if (door.others() > 0 && silent(now)) {
       doubtful = true;
       roundsInContact = 0;
     }
-    contactAt = Math.max(contactAt, door.contactAt());
+    // A peer that is alone or has left sends no probes, so only a gap between inputs counts.
+    boolean probes = door.others() > 0 && door.state(door.self()) != MemberState.LEFT;
+    contactAt = probes ? Math.max(contactAt, door.contactAt()) : now;
   }
 
   /** Whether this peer has been paused or cut off since its clock was last confirmed. */

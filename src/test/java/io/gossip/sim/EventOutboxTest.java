@@ -7,6 +7,8 @@ import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.Spreading;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A call waits until its event has been sent with a time that the members accept. */
 class EventOutboxTest {
@@ -151,6 +153,21 @@ class EventOutboxTest {
 
     assertEquals(30, received("peer-0"));
     assertTrue(calls.longestWait() < 10_000, "waited " + calls.longestWait());
+  }
+
+  /** A member that is leaving does not probe, so it hears no responses. */
+  @ParameterizedTest
+  @EnumSource(names = {"WORKS", "SILENT"})
+  void aLongLeaveSendsTheWholeQueue(Conditions.Tcp tcp) {
+    sim.startGroup(2);
+    sim.runFor(1_000);
+    sim.change(Conditions.LAN.withTcp(tcp));
+    calls.burst("peer-0", 4_000, 900);
+    sim.leave("peer-0");
+    sim.runFor(30_000);
+
+    assertEquals(4_000, calls.sent());
+    calls.assertAllReceivedOnce("");
   }
 
   @Test
