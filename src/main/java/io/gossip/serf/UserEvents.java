@@ -59,11 +59,14 @@ final class UserEvents {
   /** Since when members may list this peer, while it waits for their state; otherwise -1. */
   private long announcedAt = -1;
 
-  /** When this peer last learned of a member that it had never listed. */
-  private long metAt;
+  /** When this peer last learned of a member that it had never listed, after its join; or -1. */
+  private long metAt = -1;
 
   /** What agents tell of before this time is old news to us. */
   private long minTime;
+
+  /** The cluster's clock when this peer met it. Unlike {@link #minTime}, a burst cannot move it. */
+  private long clusterTime;
 
   UserEvents(Ground ground, LamportClock clock) {
     this.ground = ground;
@@ -104,11 +107,13 @@ final class UserEvents {
     // In the group that we know an exchange may overtake some events that are being gossiped.
     boolean known = joinedAt >= 0 && ourTime > 1 && groupTime - ourTime <= MOST_OVERTAKEN;
     advance(now, out);
+    if (joinedAt < 0 || (meeting(now) && !known)) {
+      clusterTime = Math.max(clusterTime, groupTime);
+    }
     if (joinedAt < 0) {
       // A member that has heard of the join may have sent an event before its response arrived.
       joinedAt = announcedAt < 0 ? now : announcedAt;
       announcedAt = -1;
-      metAt = now;
     }
     if (now - joinedAt < NEWCOMER_MILLIS && !known) {
       minTime = Math.max(minTime, groupTime);
@@ -131,7 +136,14 @@ final class UserEvents {
 
   /** This peer has learned of a member that it had never listed. */
   void met(long now) {
-    metAt = now;
+    metAt = joinedAt < 0 ? -1 : now;
+  }
+
+  /**
+   * A new peer may first meet other new peers, and only then the cluster with its earlier events.
+   */
+  private boolean meeting(long now) {
+    return metAt >= 0 && now - joinedAt < NEWCOMER_MILLIS && now - metAt < MEETING_MILLIS;
   }
 
   /** An agent has brought a later clock from its snapshot, without any events to be missed. */
@@ -143,7 +155,7 @@ final class UserEvents {
   void clockSet(long by) {
     joinedAt += joinedAt < 0 ? 0 : by;
     announcedAt += announcedAt < 0 ? 0 : by;
-    metAt += by;
+    metAt += metAt < 0 ? 0 : by;
     buffer.clockSet(by);
     missed.clockSet(by);
   }
@@ -189,7 +201,7 @@ final class UserEvents {
   /** Delivers an event if it is news, and returns whether it was. */
   private boolean received(long now, UserEvent event, SerfEffects out) {
     // Gossip has no ages, and agents repeat a burst for minutes. Repair brings those that are new.
-    if (event.time() < minTime - EventBuffer.WINDOW) {
+    if (event.time() < (event.id().missing() ? minTime : clusterTime) - EventBuffer.WINDOW) {
       return false;
     }
     // It is not kept before the join, so that a repair brings it again with its age.
@@ -263,9 +275,7 @@ final class UserEvents {
   /** Lets the buffer follow the clock, and expires its history. */
   private void advance(long now, SerfEffects out) {
     boolean member = joinedAt >= 0 && ground.door().state(ground.self()) != MemberState.LEFT;
-    // A new peer may first meet other new peers, and only then the cluster with its earlier events.
-    boolean meeting = now - joinedAt < NEWCOMER_MILLIS && now - metAt < MEETING_MILLIS;
-    if (!member || meeting || clock.time() - buffer.windowStart() > TOO_MANY) {
+    if (!member || meeting(now) || clock.time() - buffer.windowStart() > TOO_MANY) {
       missed.beginAt(clock.time());
     }
     buffer.advance(now, clock.time());

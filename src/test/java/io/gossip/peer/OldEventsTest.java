@@ -10,6 +10,7 @@ import io.gossip.message.NodeState;
 import io.gossip.message.Origin;
 import io.gossip.message.PushPull;
 import io.gossip.message.UserMessage;
+import io.gossip.message.serf.EventId;
 import io.gossip.message.serf.SerfPushPull;
 import io.gossip.message.serf.SerfPushPull.Event;
 import io.gossip.message.serf.SerfPushPull.Slot;
@@ -133,6 +134,17 @@ class OldEventsTest {
     peer.received(2_000, new Origin(AGENT, 100), message, out);
     tell(peer, 90_000, 516);
     assertEquals(List.of("gossiped", "at 516"), heard);
+  }
+
+  /** The exchange is with a member that this peer knows, and has overtaken a burst. */
+  @Test
+  void aNewMemberThatLagsBehindStillReceivesTheEventsOfPeers() {
+    Peer peer = joined(false);
+    tell(peer, 2_000, 2_000);
+    UserEvent event =
+        new UserEvent(515, "deploy", Bytes.ofText("burst"), false, new EventId(7, 515, 1));
+    peer.received(2_010, new Origin(AGENT, 100), new UserMessage(serf.encode(event)), out);
+    assertEquals(List.of("burst"), heard);
   }
 
   @Test
