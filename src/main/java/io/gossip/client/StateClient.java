@@ -53,7 +53,8 @@ public interface StateClient {
 
   /**
    * Deletes a key of this peer, and waits for the store like {@code set}. Fails with NOT_FOUND if
-   * the key does not exist.
+   * the key does not exist. The key {@code register:NAME} or {@code set:NAME} deletes that register
+   * or empties that set on all members, whoever has written it.
    */
   Future<Void> delete(String key);
 

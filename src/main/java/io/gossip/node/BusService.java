@@ -3,7 +3,6 @@ package io.gossip.node;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.ConsumersAnswer;
 import io.gossip.bus.DecommissionRequest;
-import io.gossip.bus.EventHeard;
 import io.gossip.bus.EventRequest;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.ForceLeaveRequest;

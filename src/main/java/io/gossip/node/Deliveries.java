@@ -85,7 +85,8 @@ final class Deliveries {
 
   /** Called on the peer's context. Publishes immediately if nothing waits. */
   synchronized void add(String address, Supplier<JsonObject> body, int payloadBytes) {
-    Delivery delivery = new Delivery(address, body, OVERHEAD_BYTES + payloadBytes, Promise.promise());
+    Delivery delivery =
+        new Delivery(address, body, OVERHEAD_BYTES + payloadBytes, Promise.promise());
     waiting.add(delivery);
     waitingBytes += delivery.bytes;
     advance();

@@ -51,7 +51,8 @@ final class EventSender {
    * @param accepted is given the event with its final time and its ID
    * @return as for {@link io.gossip.protocol.LayerDoor#offer}
    */
-  Optional<BooleanSupplier> offer(long now, UserEvent draft, Consumer<UserEvent> accepted, SerfEffects out) {
+  Optional<BooleanSupplier> offer(
+      long now, UserEvent draft, Consumer<UserEvent> accepted, SerfEffects out) {
     if (!check.current(now, out) || (ground.door().others() > 0 && events.holdsBack(now))) {
       return Optional.empty();
     }
