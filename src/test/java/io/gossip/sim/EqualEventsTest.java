@@ -26,7 +26,7 @@ class EqualEventsTest {
   })
   void aCopyWithoutAnIdIsNeverDeliveredAgain(String copies, int deliveries) {
     sim.runFor(20_000);
-    for (char sender : copies.toCharArray()) {
+    for (int sender : copies.chars().toArray()) {
       EventId id = sender == '-' ? EventId.NONE : new EventId(sender, 1, 1);
       sim.inject("peer-0", new SerfCodec().encode(new UserEvent(1, "evict", PAYLOAD, false, id)));
     }
