@@ -124,7 +124,7 @@ final class Lifecycle {
   }
 
   private void lateDns() {
-    long millis = 200 + random.nextInt(20_000);
+    long millis = 200L + random.nextInt(20_000);
     tell("DNS late by " + millis + " ms");
     SimPeer peer = sim.start("pod-" + pods++, SEED);
     long until = sim.now() + millis;
