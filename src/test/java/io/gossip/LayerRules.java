@@ -47,7 +47,7 @@ abstract class LayerRules {
           remote: vertx wire message member
           storage: vertx bus member
           client: vertx bus crdt singleton keyed calls member
-          testing: vertx client bus singleton keyed member
+          testing: vertx client bus crdt singleton keyed member
           health: vertx bus member
           web: vertx client health bus singleton member
           config: vertx node storage bus member

@@ -129,7 +129,7 @@ public final class FakeGossip {
         });
   }
 
-  /** Removes a member that has left or failed, together with its shared state. */
+  /** Removes a member that has left or failed, together with its keys. Registers and sets stay. */
   public void forget(String name) {
     peer.locked(
         () -> {

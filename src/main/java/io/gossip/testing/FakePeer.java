@@ -125,7 +125,7 @@ final class FakePeer {
     this.addresses = addresses;
     this.self = self;
     this.members = new FakeMembers(self, event -> bus.publish(addresses.members(), event));
-    this.state = new FakeState(members::live, entry -> bus.publish(addresses.state(), entry));
+    this.state = new FakeState(self, members::live, entry -> bus.publish(addresses.state(), entry));
     members.follow(state::memberChanged);
     this.raft = new FakeRaft(self, bus, addresses);
     this.keyed = new FakeKeyed(this, vertx, members, state);
@@ -221,7 +221,7 @@ final class FakePeer {
     }
     return here(
         () -> {
-          if (!state.delete(self, key)) {
+          if (!state.deleteOwn(key)) {
             throw FailureCode.NOT_FOUND.failure("this peer has no key " + key);
           }
           return new JsonObject();

@@ -6,6 +6,8 @@ import io.gossip.bus.StateRequests;
 import io.gossip.bus.StateSetRequest;
 import io.gossip.bus.internal.StatePublisher;
 import io.gossip.bus.internal.TransientKeys;
+import io.gossip.crdt.KnownValue;
+import io.gossip.crdt.KnownValues;
 import io.gossip.member.Bytes;
 import io.gossip.member.LimitExceeded;
 import io.gossip.member.Member;
@@ -28,6 +30,7 @@ final class FakeState {
 
   private final Map<String, Map<String, StateEntry>> owners = new TreeMap<>();
   private final Map<String, StateVersion> versions = new TreeMap<>();
+  private final String self;
   private final Predicate<String> live;
   private final StatePublisher publisher;
   private long generation = System.currentTimeMillis();
@@ -38,7 +41,8 @@ final class FakeState {
    * @param live whether a member is alive or suspect
    * @param publish receives each change
    */
-  FakeState(Predicate<String> live, Consumer<JsonObject> publish) {
+  FakeState(String self, Predicate<String> live, Consumer<JsonObject> publish) {
+    this.self = self;
     this.live = live;
     this.publisher =
         new StatePublisher(
@@ -105,6 +109,23 @@ final class FakeState {
     return old != null;
   }
 
+  /** Serves a request to delete a key. That of a register or set deletes the value instead. */
+  boolean deleteOwn(String key) {
+    long now = System.currentTimeMillis();
+    Optional<KnownValue<?>> value = value(now, key);
+    if (value.filter(known -> known.exists(now)).isPresent()) {
+      set(self, key, value.get().deletion(now), 0, "");
+      return true;
+    }
+    return value.filter(known -> known.hasPartOf(self)).isEmpty() && delete(self, key);
+  }
+
+  private Optional<KnownValue<?>> value(long now, String key) {
+    KnownValues values = new KnownValues(self);
+    owners.keySet().forEach(owner -> get(owner, key).ifPresent(part -> values.update(now, part)));
+    return values.get(key);
+  }
+
   /** Deletes a key unless it was written again. */
   void expire(StateEntry entry) {
     if (get(entry.peer(), entry.key()).filter(entry::equals).isPresent()) {
@@ -112,9 +133,15 @@ final class FakeState {
     }
   }
 
-  /** Removes all keys of a member. */
+  /** Removes all keys of a member. This peer takes over its parts of registers and sets. */
   void forget(String owner) {
-    List.copyOf(owners.getOrDefault(owner, Map.of()).keySet()).forEach(key -> delete(owner, key));
+    long now = System.currentTimeMillis();
+    for (String key : List.copyOf(owners.getOrDefault(owner, Map.of()).keySet())) {
+      value(now, key)
+          .filter(known -> !known.coveredBy(now, other -> !other.equals(owner)))
+          .ifPresent(known -> set(self, key, known.copy(now), 0, ""));
+      delete(owner, key);
+    }
     owners.remove(owner);
     versions.remove(owner);
   }
