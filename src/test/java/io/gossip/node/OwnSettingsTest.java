@@ -121,6 +121,7 @@ class OwnSettingsTest {
     startInCompany();
     value.complete(VALUE);
     peer.state().set(now(), "mine", Bytes.wrap(new byte[65_530]), 0, "", effects);
+    peer.state().set(now(), "singleton.x", Bytes.wrap(new byte[65_520]), 0, "", effects);
     look(BEFORE + 1);
     assertNull(said());
     assertEquals(1, parts.counters().get("refused.settings-key"));

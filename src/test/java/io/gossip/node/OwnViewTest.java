@@ -37,7 +37,9 @@ class OwnViewTest {
   @Test
   void aViewThatDoesNotFitIsCounted() throws Exception {
     manual.options.setStateViewIntervalMillis(100L);
-    await(manual.start().state().set("mine", Bytes.wrap(new byte[65_530]), 0, ""));
+    NodeState state = manual.start().state();
+    await(state.set("mine", Bytes.wrap(new byte[65_530]), 0, ""));
+    await(state.set("singleton.x", Bytes.wrap(new byte[65_520]), 0, ""));
     manual.join("b");
     manual.advance(2_000);
     assertEquals(1, manual.counter("refused.view-key"));
