@@ -103,6 +103,18 @@ class EventBurstTest {
   }
 
   @Test
+  void aCallerThatWaitsForEachCallReachesTheRateOfLargeEvents() {
+    Simulation sim = cluster(Seeds.first(), 4);
+    EventSenders senders = new EventSenders(sim);
+    for (int millis = 0; millis < 10_000; millis++) {
+      senders.burst("peer-0", senders.sent() == senders.accepted() ? 1 : 0, 22);
+      sim.runFor(1);
+    }
+
+    assertEquals(500, senders.sent() / 10.0, 25, SEED);
+  }
+
+  @Test
   void sendersThatNeverStopAreRefusedAndLoseNothing() {
     Simulation sim = cluster(Seeds.first(), 6);
     sim.change(Conditions.LAN.withLoss(0.01));
