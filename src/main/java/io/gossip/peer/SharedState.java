@@ -324,6 +324,9 @@ final class SharedState {
 
   /** After each input: tells the owners who want to know it what we hold of theirs. */
   void after(long now, Door out) {
+    if (config.enabled()) {
+      catchUp.noticeArrival(now);
+    }
     catchUp.look(now, out);
     keeper.schedule(out);
     for (String owner : curious) {

@@ -78,6 +78,7 @@ final class StateCatchUp {
   private long nextAt;
   private int refusals;
   private boolean firstEnded;
+  private boolean attempting;
 
   /** Whether the members found so far may all be new, and lack the state of their cluster. */
   private boolean outnumbered;
@@ -164,6 +165,21 @@ final class StateCatchUp {
   /** Whether any other member may have shared state. */
   boolean accompanied() {
     return partner().isPresent();
+  }
+
+  /**
+   * Catches up if another member's push/pull has overtaken this peer's first attempts to join.
+   * Called after every input.
+   */
+  void noticeArrival(long now) {
+    if (attempting
+        && door.others() > 0
+        && !door.seeking()
+        && waiting.isEmpty()
+        && served.isEmpty()) {
+      add(now, NOBODY);
+    }
+    attempting = door.seeking() && door.firstAttempts();
   }
 
   /** Starts or widens a comparison if one is due. Called after every input. */

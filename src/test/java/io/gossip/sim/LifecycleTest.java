@@ -11,7 +11,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @LongSimulation
 class LifecycleTest {
   static LongStream seeds() {
-    return Seeds.stream(50);
+    // In seed 475, another member's push/pull overtakes a new member's join.
+    return Seeds.single()
+        ? Seeds.stream(1)
+        : LongStream.concat(Seeds.stream(50), LongStream.of(475));
   }
 
   private static List<LifecycleWorkload> workloads(Simulation sim) {
