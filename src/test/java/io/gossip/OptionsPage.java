@@ -1,6 +1,7 @@
 package io.gossip;
 
 import io.gossip.node.GossipOptions;
+import io.gossip.node.OptionValues;
 import io.gossip.node.StateDefaults;
 import io.gossip.protocol.Setting;
 import java.io.IOException;
@@ -111,7 +112,7 @@ final class OptionsPage {
   }
 
   private static String ofProfile(Setting setting, String profile) {
-    long value = setting.in(new GossipOptions().setProfile(profile).toProtocolConfig());
+    long value = setting.in(OptionValues.protocol(new GossipOptions().setProfile(profile)));
     return setting.isSwitch() ? String.valueOf(value == 1) : String.valueOf(value);
   }
 

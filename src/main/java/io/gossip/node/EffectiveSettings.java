@@ -83,7 +83,7 @@ public final class EffectiveSettings {
     }
     GossipOptions unset = new GossipOptions(options).setRejoinMinMillis(null);
     try {
-      unset.toProtocolConfig();
+      OptionValues.protocol(unset);
       return unset;
     } catch (IllegalArgumentException e) {
       return options; // rejoinMaxMillis is below an agent's default minimum
@@ -109,11 +109,11 @@ public final class EffectiveSettings {
     GossipOptions defaults = new GossipOptions().setProfile(options.getProfile());
     return String.join(
         " ",
-        SettingsText.of(options.toProtocolConfig(), defaults.toProtocolConfig()),
-        SettingsText.of(options.toStateConfig(), defaults.toStateConfig()),
-        options.toDialect().text(),
+        SettingsText.of(OptionValues.protocol(options), OptionValues.protocol(defaults)),
+        SettingsText.of(OptionValues.state(options), OptionValues.state(defaults)),
+        OptionValues.dialect(options).text(),
         options.getLabel(),
-        "" + options.toViewInterval(),
+        "" + OptionValues.viewInterval(options),
         "" + options.isCompression(),
         "" + options.isVerifyIncoming(),
         "" + options.isVerifyOutgoing(),

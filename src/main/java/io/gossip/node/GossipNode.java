@@ -27,6 +27,7 @@ import io.gossip.node.transport.PeerCalls;
 import io.gossip.peer.Peer;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.serf.IncomingQuery;
+import io.gossip.wire.TagCodecs;
 import io.gossip.wire.WireOptions;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
@@ -149,13 +150,13 @@ public final class GossipNode {
     this.options = new GossipOptions(options);
     this.options.checkTogether();
     NetworkRule.checkOptions(this.options);
-    this.protocol = options.toProtocolConfig();
+    this.protocol = OptionValues.protocol(options);
     this.listeners.add(calls::changed);
     this.listeners.add(event -> setup.changed(event.member()));
     this.listeners.add(event -> parts.keys().changed(vertx, event.member()));
     this.listeners.add(listener);
     this.userState = userState;
-    if (userState != UserState.NONE && options.toDialect() != Dialect.MEMBERLIST) {
+    if (userState != UserState.NONE && OptionValues.dialect(options) != Dialect.MEMBERLIST) {
       throw new IllegalArgumentException(
           "dialect must be memberlist when a user state is set, was " + options.getDialect());
     }
@@ -282,7 +283,7 @@ public final class GossipNode {
                       start.config(found, budget, setup),
                       run,
                       new SplittableRandom(SECURE.nextLong()),
-                      NodeStart.tagCodec(options.toDialect()),
+                      TagCodecs.of(OptionValues.dialect(options)),
                       parts,
                       peer -> {
                         found.signer().ifPresent(signer -> sign(peer, signer));
@@ -300,8 +301,10 @@ public final class GossipNode {
               }
               view =
                   peer.tellView(
-                      vertx, options.toViewInterval(), new SplittableRandom(SECURE.nextLong()));
-              if (options.toStateConfig().enabled()) {
+                      vertx,
+                      OptionValues.viewInterval(options),
+                      new SplittableRandom(SECURE.nextLong()));
+              if (OptionValues.state(options).enabled()) {
                 settings =
                     peer.tellSettings(vertx, this::told, new SplittableRandom(SECURE.nextLong()));
               }

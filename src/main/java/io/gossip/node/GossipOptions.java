@@ -3,8 +3,7 @@ package io.gossip.node;
 import io.gossip.bus.OptionRule;
 import io.gossip.member.Dialect;
 import io.gossip.member.HostAndPort;
-import io.gossip.peer.PacketRoutes;
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.wire.TagCodecs;
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Options for a gossip peer. Each setter validates its own value and reports the field, value and
- * rule on failure. Constraints between options are validated by {@link #toProtocolConfig}.
+ * rule on failure. Constraints between options are validated when the peer starts.
  */
 @DataObject
 @JsonGen(publicConverter = false, inheritConverter = true)
@@ -124,7 +123,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   public JsonObject toJson() {
     JsonObject json = new JsonObject();
     GossipOptionsConverter.toJson(this, json);
-    if (!hasHost()) {
+    if (host == null) {
       json.remove("host"); // Its default changes if a key is added to the JSON.
     }
     return json;
@@ -167,11 +166,8 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   public String getHost() {
-    return Objects.requireNonNullElse(host, mayUseNetwork() ? DEFAULT_HOST : "127.0.0.1");
-  }
-
-  boolean hasHost() {
-    return host != null;
+    boolean network = encrypt != null || keyring != null;
+    return Objects.requireNonNullElse(host, network ? DEFAULT_HOST : "127.0.0.1");
   }
 
   /** TCP and UDP port to listen on, 0 to 65,535. 0 selects a free port. */
@@ -320,10 +316,6 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
     return keyring != null || (encrypt != null && !encrypt.equals(NO_ENCRYPTION));
   }
 
-  boolean mayUseNetwork() {
-    return encrypt != null || keyring != null;
-  }
-
   /**
    * Path of the keyring file, which persists key rotations. It uses Serf's format: a JSON array of
    * base64-encoded keys, with the primary key first. The file is read at startup and rewritten
@@ -460,37 +452,14 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   }
 
   /**
-   * Returns the profile's configuration with these options applied.
-   *
-   * @throws IllegalArgumentException if two options conflict
-   */
-  public ProtocolConfig toProtocolConfig() {
-    return ProtocolConfigs.of(profile, this);
-  }
-
-  /**
    * Validates the complete set of tags for the configured dialect. This check also runs at startup.
    *
    * @throws IllegalArgumentException if the tags are too large or the dialect does not support them
    */
   public void checkTogether() {
-    int size = NodeStart.tagCodec(toDialect()).encode(tags).length();
+    int size = TagCodecs.of(Dialect.ofText(dialect)).encode(tags).length();
     if (size > MAX_TAG_BYTES) {
       throw Rule.broken("tags", "not exceed " + MAX_TAG_BYTES + " bytes", size + " bytes");
     }
-  }
-
-  PacketRoutes.Mode toPacketMode() {
-    if (transport.equals("tcp")) {
-      return PacketRoutes.Mode.ALWAYS;
-    }
-    // A fallback would keep the members that tcpPings: false is meant to evict.
-    return toProtocolConfig().probing().tcpPings()
-        ? PacketRoutes.Mode.AS_NEEDED
-        : PacketRoutes.Mode.NEVER;
-  }
-
-  Dialect toDialect() {
-    return Dialect.ofText(dialect);
   }
 }

@@ -59,11 +59,15 @@ final class NetworkRule {
 
   /** Returns the log line of a peer that listens on loopback only because of this rule. */
   static Optional<String> notice(GossipOptions options) {
-    return options.hasHost() || options.mayUseNetwork()
+    return options.toJson().containsKey("host") || mayUseNetwork(options)
         ? Optional.empty()
         : Optional.of(
             "Only members on this host can join, because the option encrypt is not set. "
                 + REMEDIES);
+  }
+
+  private static boolean mayUseNetwork(GossipOptions options) {
+    return options.getEncrypt() != null || options.getKeyring() != null;
   }
 
   private static void require(GossipOptions options, String subject, String host) {
@@ -74,7 +78,7 @@ final class NetworkRule {
   }
 
   private static Optional<String> refusal(GossipOptions options, String subject, String host) {
-    return options.mayUseNetwork() || Loopback.is(host)
+    return mayUseNetwork(options) || Loopback.is(host)
         ? Optional.empty()
         : Optional.of(
             "%s %s is not a loopback address, and the option encrypt is not set. %s"

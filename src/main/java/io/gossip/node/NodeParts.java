@@ -106,7 +106,7 @@ record NodeParts(
     PacketFallback fallback =
         new PacketFallback(
             context,
-            options.toPacketMode(),
+            OptionValues.packetMode(options),
             protocol,
             wire,
             counters,
@@ -136,7 +136,7 @@ record NodeParts(
             inputs::woken,
             inputs::lagged,
             timings::late),
-        new SeedNames(vertx, context, seedPort, options.toDnsServer()),
+        new SeedNames(vertx, context, seedPort, OptionValues.dnsServer(options)),
         new Joins(),
         new AwaitedConfirmations(),
         new Asked(),
@@ -154,7 +154,7 @@ record NodeParts(
             packets,
             streams,
             protocol.probing().intervalMillis(),
-            options.toPacketMode() != PacketRoutes.Mode.ALWAYS),
+            OptionValues.packetMode(options) != PacketRoutes.Mode.ALWAYS),
         new AddressMirror(),
         new MembershipLog(vertx, LOG::info),
         new EvidenceCache(),

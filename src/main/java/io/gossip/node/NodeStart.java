@@ -1,17 +1,13 @@
 package io.gossip.node;
 
 import io.gossip.isolation.Workers;
-import io.gossip.member.Dialect;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Signer;
-import io.gossip.message.TagCodec;
 import io.gossip.node.transport.NodeResources;
 import io.gossip.node.transport.PacketDoor;
 import io.gossip.node.transport.PortPair;
 import io.gossip.peer.PeerConfig;
 import io.gossip.protocol.ProtocolConfig;
-import io.gossip.wire.PlainTags;
-import io.gossip.wire.SerfTags;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -106,10 +102,6 @@ final class NodeStart {
     }
   }
 
-  static TagCodec tagCodec(Dialect dialect) {
-    return dialect == Dialect.SERF ? new SerfTags() : new PlainTags();
-  }
-
   PeerConfig config(Started started, ProtocolConfig protocol, PeerSetup setup) {
     Remembered remembered = started.remembered();
     return new PeerConfig(
@@ -117,11 +109,11 @@ final class NodeStart {
         started.address(),
         remembered.incarnation(),
         setup.tags(),
-        options.toDialect(),
+        OptionValues.dialect(options),
         protocol,
         options.getSeeds(),
         remembered.peers(),
-        options.toStateConfig(),
+        OptionValues.state(options),
         remembered.state(),
         options.isReplayEvents());
   }

@@ -116,8 +116,4 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
   public String getDnsServer() {
     return dnsServer;
   }
-
-  HostAndPort toDnsServer() {
-    return dnsServer == null ? null : HostAndPort.parse(dnsServer, 53);
-  }
 }

@@ -1,6 +1,5 @@
 package io.gossip.node;
 
-import io.gossip.state.StateConfig;
 
 /**
  * Options for shared state. Unset options use their defaults.
@@ -121,26 +120,5 @@ public class StateOptions<T extends StateOptions<T>> extends RumourOptions<T> {
 
   public Long getStateViewIntervalMillis() {
     return stateViewIntervalMillis;
-  }
-
-  /** Of {@code gossip.view}; 0 for never. */
-  long toViewInterval() {
-    boolean shared = state == null || state;
-    return shared ? or(stateViewIntervalMillis, 10_000) : 0;
-  }
-
-  StateConfig toStateConfig() {
-    StateConfig usual = StateConfig.DEFAULT;
-    return new StateConfig(
-        state == null || state,
-        or(stateRepairIntervalMillis, usual.repairMillis()),
-        or(stateKeepAbsentMillis, usual.keepAbsentMillis()),
-        or(stateTombstoneMillis, usual.tombstoneMillis()),
-        usual.deltaBytes(),
-        or(stateMaxBytes, usual.maxBytes()));
-  }
-
-  private static long or(Long value, long otherwise) {
-    return value == null ? otherwise : value;
   }
 }

@@ -28,19 +28,19 @@ class GossipOptionsTest {
 
   @Test
   void defaultsAreTheLanProfile() {
-    assertEquals(ProtocolConfig.lan().with(MEASURING), new GossipOptions().toProtocolConfig());
+    assertEquals(ProtocolConfig.lan().with(MEASURING), OptionValues.protocol(new GossipOptions()));
     assertEquals(
         ProtocolConfig.wan().with(MEASURING),
-        new GossipOptions().setProfile("wan").toProtocolConfig());
+        OptionValues.protocol(new GossipOptions().setProfile("wan")));
     assertEquals(
         ProtocolConfig.local().with(MEASURING),
-        new GossipOptions().setProfile("local").toProtocolConfig());
+        OptionValues.protocol(new GossipOptions().setProfile("local")));
   }
 
   @Test
   void aValueThatIsSetWinsOverTheProfile() {
     ProtocolConfig config =
-        new GossipOptions().setProfile("wan").setProbeTimeoutMillis(700L).toProtocolConfig();
+        OptionValues.protocol(new GossipOptions().setProfile("wan").setProbeTimeoutMillis(700L));
     assertEquals(700, config.probing().timeoutMillis());
     assertEquals(5_000, config.probing().intervalMillis());
   }
@@ -55,7 +55,7 @@ class GossipOptionsTest {
 
   @Test
   void everyProtocolValueReachesTheConfig() {
-    ProtocolConfig config = new GossipOptions(everything()).toProtocolConfig();
+    ProtocolConfig config = OptionValues.protocol(new GossipOptions(everything()));
     assertEquals(
         new ProtocolConfig(
                 new ProtocolConfig.Probing(901, 101, 5, false, 9),
@@ -75,11 +75,12 @@ class GossipOptionsTest {
     StateConfig usual = StateConfig.DEFAULT;
     assertEquals(
         new StateConfig(false, 6_000, 7_001, 8_001, usual.deltaBytes(), 100_000),
-        options.toStateConfig());
-    assertEquals(0, options.toViewInterval(), "without state there is no key to tell it by");
-    assertEquals(20_000, options.setState(true).toViewInterval());
-    assertEquals(usual, new GossipOptions().toStateConfig());
-    assertEquals(10_000, new GossipOptions().toViewInterval());
+        OptionValues.state(options));
+    assertEquals(
+        0, OptionValues.viewInterval(options), "without state there is no key to tell it by");
+    assertEquals(20_000, OptionValues.viewInterval(options.setState(true)));
+    assertEquals(usual, OptionValues.state(new GossipOptions()));
+    assertEquals(10_000, OptionValues.viewInterval(new GossipOptions()));
   }
 
   @Test
@@ -221,7 +222,7 @@ class GossipOptionsTest {
   @Test
   void valuesThatDoNotGoTogetherAreBothNamed() {
     GossipOptions options = new GossipOptions().setProbeTimeoutMillis(1_000L);
-    var thrown = assertThrows(IllegalArgumentException.class, options::toProtocolConfig);
+    var thrown = assertThrows(IllegalArgumentException.class, () -> OptionValues.protocol(options));
     assertTrue(thrown.getMessage().contains("probeTimeoutMillis"), thrown.getMessage());
     assertTrue(thrown.getMessage().contains("probeIntervalMillis (1000 ms)"), thrown.getMessage());
   }
@@ -229,10 +230,10 @@ class GossipOptionsTest {
   @Test
   void whatNeedsGossipAtOnceGoesOffWithItButMustNotBeAskedForWithoutIt() {
     GossipOptions off = new GossipOptions().setGossipAtOnce(false);
-    assertEquals(new Spreading(false, false, false, 1_000), off.toProtocolConfig().spreading());
+    assertEquals(new Spreading(false, false, false, 1_000), OptionValues.protocol(off).spreading());
     var thrown =
         assertThrows(
-            IllegalArgumentException.class, () -> off.setGossipTree(true).toProtocolConfig());
+            IllegalArgumentException.class, () -> OptionValues.protocol(off.setGossipTree(true)));
     assertTrue(thrown.getMessage().startsWith("gossipTree must be false"), thrown.getMessage());
   }
 

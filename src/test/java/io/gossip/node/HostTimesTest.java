@@ -57,7 +57,7 @@ class HostTimesTest {
             Map.of(),
             at - 1,
             false,
-            new GossipOptions().toDialect(),
+            OptionValues.dialect(new GossipOptions()),
             details);
     Evidence evidence =
         new Evidence(

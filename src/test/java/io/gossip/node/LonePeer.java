@@ -40,8 +40,8 @@ final class LonePeer {
                 MemberAddress.parse("127.0.0.1:7946"),
                 1,
                 Map.of(),
-                options.toDialect(),
-                options.toProtocolConfig(),
+                OptionValues.dialect(options),
+                OptionValues.protocol(options),
                 List.of(),
                 List.of()),
             "run",
@@ -59,7 +59,7 @@ final class LonePeer {
         clock,
         new GossipVerticle.SocketAndTimer(vertx),
         options,
-        options.toProtocolConfig(),
+        OptionValues.protocol(options),
         new NodeKeys(Keyring.off(), null, List.of()),
         to ->
             new MemberReport(

@@ -20,7 +20,8 @@ class OptionEffectsTest {
   void packetsFallBackToTcpOnlyWithTcpPings(
       String transport, boolean pings, PacketRoutes.Mode mode) {
     assertEquals(
-        mode, new GossipOptions().setTransport(transport).setTcpPings(pings).toPacketMode());
+        mode,
+        OptionValues.packetMode(new GossipOptions().setTransport(transport).setTcpPings(pings)));
   }
 
   @Test
@@ -37,7 +38,7 @@ class OptionEffectsTest {
   void theDnsServerSurvivesJsonAndDefaultsToPort53() {
     GossipOptions options = new GossipOptions(JsonObject.of("dnsServer", "127.0.0.1"));
     assertEquals("127.0.0.1", options.toJson().getString("dnsServer"));
-    assertEquals(new HostAndPort("127.0.0.1", 53), options.toDnsServer());
+    assertEquals(new HostAndPort("127.0.0.1", 53), OptionValues.dnsServer(options));
   }
 
   @Test

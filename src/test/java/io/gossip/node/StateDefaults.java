@@ -8,8 +8,8 @@ public final class StateDefaults {
   private StateDefaults() {}
 
   public static Map<String, Object> byOption() {
-    StateOptions<?> unset = new GossipOptions();
-    StateConfig config = unset.toStateConfig();
+    GossipOptions unset = new GossipOptions();
+    StateConfig config = OptionValues.state(unset);
     return Map.of(
         "state",
         config.enabled(),
@@ -22,6 +22,6 @@ public final class StateDefaults {
         "stateMaxBytes",
         config.maxBytes(),
         "stateViewIntervalMillis",
-        unset.toViewInterval());
+        OptionValues.viewInterval(unset));
   }
 }

@@ -7,6 +7,7 @@ import io.gossip.config.SettingText;
 import io.gossip.config.Variable;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.GossipOptions;
+import io.gossip.node.OptionValues;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;
 import io.vertx.core.json.JsonObject;
@@ -140,7 +141,7 @@ public record AgentSettings(
 
   private static void checkRelations(GossipOptions gossip) {
     try {
-      gossip.toProtocolConfig();
+      OptionValues.protocol(gossip);
       gossip.checkTogether();
     } catch (IllegalArgumentException e) {
       throw new WrongUsage("\"gossip\": " + e.getMessage());
