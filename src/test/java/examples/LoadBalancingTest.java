@@ -47,7 +47,7 @@ class LoadBalancingTest {
     awaitAnswers(httpClient, Set.of("web-0", "web-1", "web-2"));
 
     servers.get(2).close().await(10, TimeUnit.SECONDS);
-    nodes.get(2).node().close().await(10, TimeUnit.SECONDS);
+    LoopbackPeers.nodeOf(nodes.get(2)).close().await(10, TimeUnit.SECONDS);
     Load load = new Load(peers.vertx(), REQUESTS_AFTER, END);
     Load.Tally byGossip = load.of("gossip", httpClient);
     Load.Tally byList = load.of("static list", fixed);

@@ -173,7 +173,7 @@ class UsesTest {
             .sorted()
             .toList();
     assertEquals(expected, printed);
-    second.node().close().await(10, TimeUnit.SECONDS);
-    seed.node().close().await(10, TimeUnit.SECONDS);
+    LoopbackPeers.nodeOf(second).close().await(10, TimeUnit.SECONDS);
+    LoopbackPeers.nodeOf(seed).close().await(10, TimeUnit.SECONDS);
   }
 }

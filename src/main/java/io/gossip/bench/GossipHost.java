@@ -28,6 +28,7 @@ final class GossipHost implements PeerHost {
     GossipOptions own =
         new GossipOptions(options)
             .setName(name)
+            .setAddress(name)
             .setHost(place.host())
             .setPort(place.port())
             .setStorage(false);

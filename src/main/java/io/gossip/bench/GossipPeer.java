@@ -5,13 +5,16 @@ import io.gossip.bus.MessageHeard;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberEvent;
+import io.gossip.node.ExtendedPeer;
 import io.gossip.node.GossipNode;
 import io.gossip.node.GossipOptions;
+import io.gossip.node.GossipVerticle;
 import io.gossip.node.NodeListener;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -38,13 +41,8 @@ final class GossipPeer extends VerticleBase implements BenchPeer, NodeListener {
 
   @Override
   public Future<?> start() {
-    node = new GossipNode(vertx, options, this);
-    return node.start();
-  }
-
-  @Override
-  public Future<?> stop() {
-    return node.close();
+    ExtendedPeer peer = new ExtendedPeer(new GossipVerticle(options), List.of(this));
+    return vertx.deployVerticle(peer).onSuccess(id -> node = peer.node());
   }
 
   @Override
@@ -75,7 +73,7 @@ final class GossipPeer extends VerticleBase implements BenchPeer, NodeListener {
 
   @Override
   public Future<Void> kill() {
-    return vertx.undeploy(deploymentID());
+    return node.close().transform(closed -> vertx.undeploy(deploymentID()));
   }
 
   @Override

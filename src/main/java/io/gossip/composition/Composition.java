@@ -8,11 +8,9 @@ import io.gossip.web.WebOptions;
 import io.gossip.web.WebVerticle;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
-import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,7 +29,6 @@ public final class Composition {
 
   private final Vertx vertx;
   private final String address;
-  private final List<Supplier<Future<String>>> beforePeer = new ArrayList<>();
   private final List<Context> contexts = new CopyOnWriteArrayList<>();
   private final Promise<Void> partStopping = Promise.promise();
   private @Nullable StorageVerticle store;
@@ -56,13 +53,7 @@ public final class Composition {
     return this;
   }
 
-  /** Adds a verticle between the store and the peer. */
-  public Composition beforePeer(Deployable verticle, DeploymentOptions options) {
-    beforePeer.add(() -> vertx.deployVerticle(new Part(verticle), options));
-    return this;
-  }
-
-  public Composition peer(GossipVerticle verticle) {
+  public Composition peer(Deployable verticle) {
     return peer(verticle, 0);
   }
 
@@ -115,12 +106,8 @@ public final class Composition {
 
   /** If a part fails to start, the result fails once the other parts have stopped. */
   public Future<Void> start() {
-    Future<?> deployed = Future.join(deploy(store), deploy(dashboardFirst ? dashboard : null));
-    for (Supplier<Future<String>> part : beforePeer) {
-      deployed = deployed.compose(previous -> part.get());
-    }
     started =
-        deployed
+        Future.join(deploy(store), deploy(dashboardFirst ? dashboard : null))
             .compose(previous -> deploy(peer))
             .compose(previous -> deploy(dashboardFirst ? null : dashboard))
             .recover(cause -> undeployAll().transform(ended -> Future.failedFuture(cause)));

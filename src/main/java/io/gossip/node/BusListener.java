@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /** Puts on the event bus what a node hears, and hands queries to the application. */
 final class BusListener implements NodeListener {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipVerticle.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipVerticle");
 
   /** Conflicts of others come with each of their packets. */
   private static final long CONFLICT_PAUSE_MILLIS = 1_000;

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 final class Deliveries {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipVerticle.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipVerticle");
 
   /** How long handlers may run on the peer's event loop before a pause. */
   private static final long SLICE_NANOS = MILLISECONDS.toNanos(10);

@@ -57,11 +57,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A gossip peer without an event bus API. Its methods may be called from any thread. All work,
- * including calls to listeners, runs on the context on which the node was started.
+ * The peer that a {@code GossipVerticle} runs, without its event bus API. Its methods may be called
+ * from any thread. All work, including calls to listeners, runs on the context on which the node
+ * was started.
  */
 public final class GossipNode {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
   private static final SecureRandom SECURE = new SecureRandom();
   private static final long MAX_LINGER_MILLIS = 1_000;
 
@@ -112,31 +113,9 @@ public final class GossipNode {
   /**
    * Creates a node without starting it.
    *
-   * @throws IllegalArgumentException if two options conflict, or an address is not a loopback
-   *     address and {@code encrypt} is not set
+   * @throws IllegalArgumentException if two options conflict, if an address is not a loopback
+   *     address and {@code encrypt} is not set, or if the dialect does not support a user state
    */
-  public GossipNode(Vertx vertx, GossipOptions options, NodeListener listener) {
-    this(vertx, options, listener, UserState.NONE);
-  }
-
-  /**
-   * Creates a node that includes application state in push/pull exchanges.
-   *
-   * @throws IllegalArgumentException if two options conflict or the dialect is {@code serf}, which
-   *     does not support application state
-   */
-  public GossipNode(
-      Vertx vertx, GossipOptions options, NodeListener listener, UserState userState) {
-    this(
-        vertx,
-        options,
-        listener,
-        userState,
-        new MonotonicClock(),
-        new GossipVerticle.SocketAndTimer(vertx));
-  }
-
-  /** A node of a host with this clock. */
   GossipNode(
       Vertx vertx,
       GossipOptions options,

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** Combines the tags that an earlier run ended with and the configured ones. */
 @NullMarked
 final class KeptTags {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
   private KeptTags() {}
 

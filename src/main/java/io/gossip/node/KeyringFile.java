@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /** A file of keys: a JSON array of base64, the primary first (serf §8). */
 final class KeyringFile {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
   private final String path;
   private final RetiredKeys retired;

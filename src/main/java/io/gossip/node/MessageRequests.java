@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 abstract class MessageRequests implements NodeListener {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
   /** A request was sent and has no response, so its outcome is unknown. */
   static final class Unanswered extends RuntimeException {

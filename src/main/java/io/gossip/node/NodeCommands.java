@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * IllegalStateException} if the node is not running or has left.
  */
 public final class NodeCommands {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
   private static final long LOG_PAUSE_MILLIS = 10_000;
 
   private final GossipNode node;

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * input that asked has ended, and nothing throws into the core.
  */
 final class NodeEffects implements PeerEffects {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
   private static final long CONFLICT_LOG_PAUSE_MILLIS = 10_000;
 

@@ -69,7 +69,7 @@ record NodeParts(
     EvidenceCache testimonies,
     MemberReport report) {
 
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
   static NodeParts of(
       Vertx vertx,

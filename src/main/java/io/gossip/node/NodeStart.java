@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * remembered, as each answer uses up incarnations.
  */
 final class NodeStart {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
   private final Vertx vertx;
   private final Context context;

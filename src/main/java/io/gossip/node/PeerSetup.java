@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 final class PeerSetup {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
   private static final long STORE_MILLIS = 10_000;
   private static final int MOST_NAMES = 8;
 

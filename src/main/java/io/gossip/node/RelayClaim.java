@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * GossipVerticle} never shares that address with it.
  */
 public final class RelayClaim implements Shareable {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
   private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
 
   private RelayClaim() {}

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 final class RequestMessages extends MessageRequests {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
   private final LocalBus bus;
   private final Addresses addresses;

@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
 
 /** A started peer and what can be asked of it. Used on the node's context only. */
 final class RunningPeer {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
   /** A join waits for the group's state for so long. */
   private static final long STATE_MILLIS = 1_000;

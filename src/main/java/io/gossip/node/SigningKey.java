@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * event loop.
  */
 final class SigningKey {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
   /** The first test key pair of RFC 8032, section 7.1. It is used only for the warm-up. */
   private static final Bytes KNOWN =

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /** Asks the store, if there is one, what this peer knows from an earlier run. */
 final class Store implements SavedStateLoader {
-  private static final Logger LOG = LoggerFactory.getLogger(GossipVerticle.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.node.GossipVerticle");
 
   /**
    * A store that is there is waited for: it may have handed out an incarnation already, and a peer

@@ -37,7 +37,7 @@ class LostSigningKeyTest {
   void whyNamesTheRemedyAndTheRemedyWorks() throws Exception {
     Vertx vertx = peers.vertx();
     GossipVerticle a = peers.start(signed("a", "a.key"));
-    List<String> seeds = List.of(a.node().address().toString());
+    List<String> seeds = List.of(LoopbackPeers.nodeOf(a).address().toString());
     WebVerticle site = new WebVerticle(new WebOptions().setPort(0).setAddress("a"));
     vertx.deployVerticle(site).await(20, TimeUnit.SECONDS);
     crashing.start(signed("b", "lost.key").setSeeds(seeds));

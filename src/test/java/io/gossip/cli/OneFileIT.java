@@ -7,6 +7,7 @@ import io.gossip.NoRetry;
 import io.gossip.client.GossipClient;
 import io.gossip.harness.Poll;
 import io.gossip.integration.cluster.GossipClusterManager;
+import io.gossip.integration.cluster.Managers;
 import io.gossip.member.Member;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -62,7 +63,7 @@ public class OneFileIT {
                   GossipClient.create(vertx)
                       .members()
                       .map(list -> list.members().stream().map(this::describe).sorted().toList()));
-      Object gossip = GossipClusterManager.of(vertx).peer().address();
+      Object gossip = Managers.nodeOf(GossipClusterManager.of(vertx)).address();
       return vertx
           .createHttpServer()
           .requestHandler(router)

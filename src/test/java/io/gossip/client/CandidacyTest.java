@@ -175,7 +175,7 @@ class CandidacyTest {
     await(state.set("leader.board", new JsonObject().put("stands", 12)));
     await(state.set("stadium", RELEASED));
     Waiting.until(vertx, 30, () -> keys(peers.client("b"), "a"), keys -> keys.size() == 3);
-    await(a.node().close());
+    await(LoopbackPeers.nodeOf(a).close());
     await(vertx.undeploy(a.deploymentID()));
     await(vertx.undeploy(storage));
 

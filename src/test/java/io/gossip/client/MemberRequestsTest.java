@@ -103,9 +103,7 @@ class MemberRequestsTest {
         .onRequest(
             "load",
             body ->
-                members
-                    .get(2)
-                    .node()
+                LoopbackPeers.nodeOf(members.get(2))
                     .close()
                     .compose(closed -> Promise.<JsonObject>promise().future()));
     Map<String, AsyncResult<JsonObject>> results =

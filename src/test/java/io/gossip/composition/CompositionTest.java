@@ -2,7 +2,6 @@ package io.gossip.composition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -31,7 +30,7 @@ class CompositionTest {
             return mayStop.future();
           }
         };
-    Composition parts = new Composition(vertx, "gossip").beforePeer(slow, new DeploymentOptions());
+    Composition parts = new Composition(vertx, "gossip").peer(slow);
     parts.start().await();
     vertx.undeploy(slow.deploymentID());
     parts.partStopping().await();

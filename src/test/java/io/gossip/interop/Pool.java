@@ -277,7 +277,7 @@ final class Pool implements AutoCloseable {
 
   /** Ends a peer of ours without a word to anybody. */
   void killOurs(String name) throws Exception {
-    ours.get(name).node().close().await(5, TimeUnit.SECONDS);
+    LoopbackPeers.nodeOf(ours.get(name)).close().await(5, TimeUnit.SECONDS);
     peers.vertx().undeploy(ours.get(name).deploymentID()).await(5, TimeUnit.SECONDS);
   }
 

@@ -52,7 +52,7 @@ class ClockSetTest {
     late.start().await(20, TimeUnit.SECONDS);
     List<String> seeds = List.of("127.0.0.1:" + late.actualPort());
     GossipNode other =
-        new GossipNode(vertx, LoopbackPeers.quick("other").setSeeds(seeds), events::add);
+        LoopbackPeers.node(vertx, LoopbackPeers.quick("other").setSeeds(seeds), events::add);
     other.start().await(20, TimeUnit.SECONDS);
     for (GossipNode node : List.of(late, other)) {
       Waiting.until(vertx, 20, node::members, list -> list.members().size() == 2);

@@ -126,11 +126,12 @@ class ClusterRequestsTest {
   }
 
   private void serve(GossipVerticle peer, JsonObject status) throws Exception {
-    peer.sharedDataHandler(
-        filter -> {
-          asked.add(peer.name() + " " + filter);
-          return Future.succeededFuture(status.copy());
-        });
+    LoopbackPeers.peerOf(peer)
+        .sharedDataHandler(
+            filter -> {
+              asked.add(peer.name() + " " + filter);
+              return Future.succeededFuture(status.copy());
+            });
     announce(peer);
   }
 

@@ -48,10 +48,10 @@ class EmbeddedNodeTest {
 
   @BeforeEach
   void start() throws Exception {
-    a = new GossipNode(vertx, LoopbackPeers.quick("a"), new Hearing());
+    a = LoopbackPeers.node(vertx, LoopbackPeers.quick("a"), new Hearing());
     await(a.start());
     GossipOptions options = LoopbackPeers.quick("b").setGossipIntervalMillis(GOSSIP_MILLIS);
-    b = new GossipNode(vertx, options, event -> {});
+    b = LoopbackPeers.node(vertx, options, event -> {});
     await(b.start());
     assertEquals("", await(b.join(new HostAndPort("127.0.0.1", a.actualPort()))));
   }

@@ -242,7 +242,7 @@ class GossipNodeTest {
   }
 
   private GossipNode node(String name, NodeListener listener) {
-    return new GossipNode(vertx, LoopbackPeers.quick(name), listener);
+    return LoopbackPeers.node(vertx, LoopbackPeers.quick(name), listener);
   }
 
   private static long counter(GossipNode node, String name) throws Exception {

@@ -193,7 +193,7 @@ class GroupsApartTest {
   @Test
   void aPlainPeerStartsFromAStoreOfTaggedMembers() throws Exception {
     GossipOptions options = LoopbackPeers.quick("a").setDialect("memberlist");
-    GossipNode node = new GossipNode(peers.vertx(), options, event -> {});
+    GossipNode node = LoopbackPeers.node(peers.vertx(), options, event -> {});
     Member dead =
         new Member(
             "old",

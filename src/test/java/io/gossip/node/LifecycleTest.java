@@ -53,7 +53,7 @@ class LifecycleTest {
               .setDnsServer(dns.address())
               .setEncrypt(GossipOptions.NO_ENCRYPTION)
               .setAdvertiseHost("nowhere.test");
-      GossipNode node = new GossipNode(vertx, options, event -> {});
+      GossipNode node = LoopbackPeers.node(vertx, options, event -> {});
       assertThrows(Exception.class, () -> node.start().await(10, TimeUnit.SECONDS));
       taken += free(port) ? 0 : 1;
     }
@@ -85,7 +85,8 @@ class LifecycleTest {
     int port = LoopbackPorts.next();
     Promise<Void> asked = Promise.promise();
     Promise<Optional<Remembered>> answer = Promise.promise();
-    GossipNode node = new GossipNode(vertx, LoopbackPeers.quick("a").setPort(port), event -> {});
+    GossipNode node =
+        LoopbackPeers.node(vertx, LoopbackPeers.quick("a").setPort(port), event -> {});
     Future<Void> started =
         node.start(
             name -> {

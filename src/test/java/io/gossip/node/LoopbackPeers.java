@@ -3,6 +3,7 @@ package io.gossip.node;
 import io.gossip.client.GossipClient;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
+import io.gossip.node.stats.MonotonicClock;
 import io.gossip.node.transport.NodeResources;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -68,6 +69,14 @@ public final class LoopbackPeers implements AutoCloseable {
     return peer;
   }
 
+  /** Starts a peer whose events a listener receives on the peer's event loop. */
+  public GossipVerticle start(GossipOptions options, NodeListener listener) throws Exception {
+    GossipVerticle peer = new GossipVerticle(options);
+    vertx.deployVerticle(new ExtendedPeer(peer, List.of(listener))).await(10, TimeUnit.SECONDS);
+    peers.add(peer);
+    return peer;
+  }
+
   /** Starts the named peers, each joined to the first. */
   public List<GossipVerticle> group(String... names) throws Exception {
     GossipVerticle first = null;
@@ -125,6 +134,20 @@ public final class LoopbackPeers implements AutoCloseable {
       peer.node().close().await(10, TimeUnit.SECONDS);
     }
     vertx.close().await(10, TimeUnit.SECONDS);
+  }
+
+  public static GossipNode nodeOf(GossipVerticle verticle) {
+    return verticle.node();
+  }
+
+  public static DeployedPeer peerOf(GossipVerticle verticle) {
+    return verticle.peer();
+  }
+
+  /** Creates a node without a verticle, and does not start it. */
+  public static GossipNode node(Vertx vertx, GossipOptions options, NodeListener listener) {
+    return new GossipNode(
+        vertx, options, listener, UserState.NONE, new MonotonicClock(), socketAndTimer(vertx));
   }
 
   /** The verticle's real socket and timer, for tests of the transport. */

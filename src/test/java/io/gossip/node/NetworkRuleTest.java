@@ -37,7 +37,7 @@ class NetworkRuleTest {
   }
 
   private GossipNode node(GossipOptions options) {
-    return new GossipNode(vertx, options, event -> {});
+    return LoopbackPeers.node(vertx, options, event -> {});
   }
 
   @ParameterizedTest

@@ -32,7 +32,7 @@ class NodeLinksTest {
   @BeforeEach
   void start() throws Exception {
     GossipOptions options = LoopbackPeers.quick("a");
-    a = peers.start(new GossipVerticle(options, List.of(links))).node();
+    a = peers.start(options, links).node();
     b =
         peers
             .start(LoopbackPeers.quick("b").setSeeds(List.of("127.0.0.1:" + a.actualPort())))

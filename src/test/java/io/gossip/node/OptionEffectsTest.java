@@ -28,9 +28,9 @@ class OptionEffectsTest {
   void aNodeAcceptsTagsOfAtMost512Bytes() {
     Vertx vertx = new HandTimers().vertx();
     GossipOptions options = new GossipOptions().setTags(Map.of("annotations", "x".repeat(495)));
-    assertDoesNotThrow(() -> new GossipNode(vertx, options, event -> {}));
+    assertDoesNotThrow(() -> LoopbackPeers.node(vertx, options, event -> {}));
     options.setTags(Map.of("annotations", "x".repeat(496)));
-    assertThatThrownBy(() -> new GossipNode(vertx, options, event -> {}))
+    assertThatThrownBy(() -> LoopbackPeers.node(vertx, options, event -> {}))
         .hasMessage("tags must not exceed 512 bytes, was 513 bytes");
   }
 

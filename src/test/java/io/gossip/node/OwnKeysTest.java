@@ -57,7 +57,7 @@ class OwnKeysTest {
   }
 
   private GossipNode started(GossipOptions options) throws Exception {
-    GossipNode node = new GossipNode(hasty(), options, event -> {});
+    GossipNode node = LoopbackPeers.node(hasty(), options, event -> {});
     await(node.start());
     return node;
   }

@@ -34,7 +34,7 @@ class PausedProcessTest {
 
   @BeforeEach
   void start() throws Exception {
-    node = new GossipNode(vertx, LoopbackPeers.quick("a"), (MemberEvent event) -> {});
+    node = LoopbackPeers.node(vertx, LoopbackPeers.quick("a"), (MemberEvent event) -> {});
     Promise<Void> started = Promise.promise();
     context.runOnContext(here -> node.start().onComplete(started));
     started.future().await(10, TimeUnit.SECONDS);

@@ -47,17 +47,10 @@ class RecoveryRequestsTest {
   }
 
   @Test
-  void aHandlerWithoutSupportForKeepRunsOnlyPlainRequests() throws Exception {
-    peers.start("a").recoveryHandler(() -> Future.succeededFuture(recovery));
-    assertEquals(recovery.toJson(), await(recover()));
-    assertFails(409, "does not support keep", keep("7"));
-  }
-
-  @Test
   void aForwardedRequestIsAuditedOnBothMembers() throws Exception {
     List<Optional<String>> kept = new CopyOnWriteArrayList<>();
-    startReporter()
-        .recoverRequestHandler(
+    LoopbackPeers.peerOf(startReporter())
+        .recoveryHandler(
             received -> {
               kept.add(received.keep());
               return Future.succeededFuture(recovery);
@@ -78,7 +71,8 @@ class RecoveryRequestsTest {
   void aRemoteFailureKeepsItsCodeAndMessage() throws Exception {
     GossipVerticle b = startReporter();
     assertFails(409, "no reachable node reports", recover());
-    b.recoveryHandler(() -> Future.failedFuture(FailureCode.TOO_MANY.failure("busy")));
+    LoopbackPeers.peerOf(b)
+        .recoveryHandler(request -> Future.failedFuture(FailureCode.TOO_MANY.failure("busy")));
     assertFails(429, "busy", recover());
   }
 
@@ -86,11 +80,12 @@ class RecoveryRequestsTest {
   void theOutcomeIsUnknownIfTheReporterLeaves() throws Exception {
     GossipVerticle b = startReporter();
     BlockingQueue<String> audit = audit("a");
-    b.recoveryHandler(
-        () -> {
-          b.node().leave();
-          return Promise.<Recovery>promise().future();
-        });
+    LoopbackPeers.peerOf(b)
+        .recoveryHandler(
+            request -> {
+              b.node().leave();
+              return Promise.<Recovery>promise().future();
+            });
     assertFails(504, "b did not reply", recover());
     assertEquals("a raft.recover [] unknown 504", audit.poll(20, SECONDS));
   }

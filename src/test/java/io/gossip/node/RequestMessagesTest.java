@@ -43,7 +43,7 @@ class RequestMessagesTest {
             messages.delivered(message);
           }
         };
-    a = peers.start(new GossipVerticle(LoopbackPeers.quick("a"), List.of(forwarder))).node();
+    a = peers.start(LoopbackPeers.quick("a"), forwarder).node();
     Context context = await(a.get(running -> Vertx.currentContext()));
     messages = new RequestMessages(context, new LocalBus(peers.vertx()), new Addresses("a"), a);
     peers.start(LoopbackPeers.quick("b").setSeeds(List.of("127.0.0.1:" + a.actualPort())));

@@ -21,7 +21,8 @@ class SharedDataAdminTest {
 
   @Test
   void aRefusalNamesTheOperationAndTheCause() throws Exception {
-    peers.start("a").sharedDataAdmin(SharedDataAdmin.refusing("it is starting"));
+    LoopbackPeers.peerOf(peers.start("a"))
+        .sharedDataAdmin(SharedDataAdmin.refusing("it is starting"));
     assertFails(
         409,
         "Cannot save a snapshot: it is starting",

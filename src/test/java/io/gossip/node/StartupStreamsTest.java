@@ -75,7 +75,7 @@ class StartupStreamsTest {
     int port = LoopbackPorts.next();
     GossipOptions options =
         LoopbackPeers.quick("a").setPort(port).setTcpTimeoutMillis(tcpTimeoutMillis);
-    node = new GossipNode(vertx, options, (MemberEvent event) -> {});
+    node = LoopbackPeers.node(vertx, options, (MemberEvent event) -> {});
     Promise<Void> bound = Promise.promise();
     started =
         node.start(

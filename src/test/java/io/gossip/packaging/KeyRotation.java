@@ -36,7 +36,7 @@ final class KeyRotation {
       GossipOptions options = LoopbackPeers.quick(name).setKeyring(file.toString()).setSeeds(seeds);
       GossipVerticle started = peers.start(options);
       running.put(name, started);
-      started.node().inStep().await(30, TimeUnit.SECONDS);
+      LoopbackPeers.nodeOf(started).inStep().await(30, TimeUnit.SECONDS);
     }
     assertEquals(keyring, Files.readString(file), "the volume is read-only");
   }

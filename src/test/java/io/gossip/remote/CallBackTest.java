@@ -31,7 +31,7 @@ class CallBackTest {
 
   @Test
   void anOpenPortIsReachedAndTheClockIsTold() throws Exception {
-    MemberAddress peer = peers.start("a").node().address();
+    MemberAddress peer = LoopbackPeers.nodeOf(peers.start("a")).address();
     PeerProbe probe = PeerProbe.create(peers.vertx(), RemoteOptions.plain(10_000));
     CalledBack called = probe.callBack(peer, 0).await(20, TimeUnit.SECONDS);
     assertTrue(called.answered());
@@ -41,7 +41,7 @@ class CallBackTest {
 
   @Test
   void aClosedPortIsNotAndOneOfNobodyIsNotTried() throws Exception {
-    MemberAddress peer = peers.start("a").node().address();
+    MemberAddress peer = LoopbackPeers.nodeOf(peers.start("a")).address();
     int port = LoopbackPorts.next();
     assertFalse(ask(peer, "", port).field(Called.class).reached());
     assertNull(ask(peer, "", 0).field(Called.class), "no port at all");

@@ -67,10 +67,10 @@ class RemoteGossipClientTest {
     RemoteMembers tcp = await(client.listOverTcp(a));
     assertEquals(Map.of("a", ALIVE, "b", ALIVE), LoopbackPeers.states(udp.members()));
     assertEquals(Map.of("a", ALIVE, "b", ALIVE), LoopbackPeers.states(tcp.members()));
-    assertEquals(group.get(0).node().run(), udp.run());
+    assertEquals(LoopbackPeers.nodeOf(group.get(0)).run(), udp.run());
     assertEquals("", tcp.run());
     Member b = LoopbackPeers.find(udp.members(), "b");
-    assertEquals(group.get(1).node().address(), b.address());
+    assertEquals(LoopbackPeers.nodeOf(group.get(1)).address(), b.address());
     assertEquals(Dialect.SERF, b.dialect());
     assertFalse(b.self());
     peers.awaitView("a", 5, Map.of("a", ALIVE, "b", ALIVE));

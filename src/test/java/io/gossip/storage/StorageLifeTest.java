@@ -12,7 +12,10 @@ import io.gossip.OnOldestVertx;
 import io.gossip.Platform;
 import io.gossip.Slow;
 import io.gossip.bus.Addresses;
+import io.gossip.bus.internal.AttachedPeer;
 import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.MemberCalls;
+import io.gossip.bus.internal.PeerStatus;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.node.transport.PeerCalls;
@@ -89,6 +92,23 @@ class StorageLifeTest {
     }
   }
 
+  private record IdlePeer(MemberCalls calls) implements AttachedPeer {
+    @Override
+    public Future<Void> inStep() {
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<PeerStatus> status() {
+      return Future.failedFuture("unused");
+    }
+
+    @Override
+    public Future<Void> abort() {
+      return Future.failedFuture("unused");
+    }
+  }
+
   /** All verticles then stop at once, while the peer announces its leave. */
   @Test
   void theLastEventsOfAPeerAreKeptWhenVertxCloses() throws Exception {
@@ -97,7 +117,7 @@ class StorageLifeTest {
       rig.open("me");
       Runnable ended =
           LocalMember.of(rig.vertx, Addresses.DEFAULT_PREFIX)
-              .attach(new PeerCalls(), Future::succeededFuture, () -> Future.failedFuture("unused"))
+              .attach(new IdlePeer(new PeerCalls()))
               .orElseThrow();
       Deployable peer =
           new VerticleBase() {

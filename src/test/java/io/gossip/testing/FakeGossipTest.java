@@ -133,7 +133,7 @@ class FakeGossipTest {
         LoopbackPeers.quick("b").setSeeds(List.of("127.0.0.1:" + peer.actualPort()));
     GossipVerticle b = peers.start(options);
     assertEquals(next(fromPeer), next(fromFake));
-    await(b.node().close());
+    await(LoopbackPeers.nodeOf(b).close());
     assertTrue(next(fromPeer).startsWith("member-failed"));
     assertTrue(next(fromFake).startsWith("member-failed"));
     await(vertx.undeploy(b.deploymentID()));

@@ -335,7 +335,7 @@ class ActionsIT extends Operator {
     assertThat(dialog().locator(".outcomes li").last()).containsText("127.0.0.1:1");
     press("Close");
     assertThat(row("guest-1")).hasAttribute("data-state", "alive");
-    other.node().leaveGroup().await(10, TimeUnit.SECONDS);
+    LoopbackPeers.nodeOf(other).leaveGroup().await(10, TimeUnit.SECONDS);
     assertThat(row("guest-1")).hasAttribute("data-state", "left");
     choose("Remove member");
     press("Continue");
@@ -349,7 +349,7 @@ class ActionsIT extends Operator {
   void aFailedMemberIsDeclaredAsLeftFromItsPage() throws Exception {
     GossipVerticle lost = start("lost-1");
     assertThat(row("lost-1")).isVisible();
-    lost.node().close().await(10, TimeUnit.SECONDS);
+    LoopbackPeers.nodeOf(lost).close().await(10, TimeUnit.SECONDS);
     look.at("?member=lost-1");
     assertThat(look.find(".member-name .now")).containsText("failed");
     look.find(".member-actions button", "Mark as left").click();

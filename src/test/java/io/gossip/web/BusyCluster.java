@@ -68,7 +68,7 @@ final class BusyCluster {
       Waiting.until(
           agent,
           60,
-          () -> node.manager().peer().watches(node.name()),
+          () -> Managers.nodeOf(node.manager()).watches(node.name()),
           ties -> ties.open().size() == ties.watchers());
     }
     Waiting.until(
@@ -97,10 +97,7 @@ final class BusyCluster {
   private Node startNode(GossipClusterOptions options, Consumer<GossipClusterManager> setup)
       throws Exception {
     options.setHandoverMillis(120_000).setMaxDataBytes(maxDataBytes);
-    CompletableFuture<Vertx> peerVertx = new CompletableFuture<>();
-    GossipClusterManager manager =
-        new GossipClusterManager(options)
-            .before(context -> Future.succeededFuture(peerVertx.complete(context.owner())));
+    GossipClusterManager manager = new GossipClusterManager(options);
     setup.accept(manager);
     Vertx vertx =
         within(
@@ -113,7 +110,10 @@ final class BusyCluster {
                 .buildClustered());
     Node node =
         new Node(
-            options.getGossip().getName(), vertx, manager, peerVertx.join().getOrCreateContext());
+            options.getGossip().getName(),
+            vertx,
+            manager,
+            Managers.peerVertxOf(manager).getOrCreateContext());
     nodes.add(node);
     return node;
   }
@@ -155,7 +155,7 @@ final class BusyCluster {
     List<Future<Void>> closed = new ArrayList<>();
     for (Node node : some) {
       node.peerContext().runOnContext(now -> together.arriveAndAwaitAdvance());
-      closed.add(node.manager().peer().close());
+      closed.add(Managers.nodeOf(node.manager()).close());
     }
     within(60, Future.all(closed));
   }

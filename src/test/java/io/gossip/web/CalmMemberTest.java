@@ -158,7 +158,9 @@ class CalmMemberTest {
     Bytes settings = Bytes.ofText("{\"hash\":\"other\"}");
     faults.add(
         new Fault(
-            "steady", "drift", () -> other.node().state().set("gossip.config", settings, 0, "")));
+            "steady",
+            "drift",
+            () -> LoopbackPeers.nodeOf(other).state().set("gossip.config", settings, 0, "")));
   }
 
   private void foreignTraffic() throws Exception {

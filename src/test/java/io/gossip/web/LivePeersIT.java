@@ -50,9 +50,9 @@ class LivePeersIT {
       assertThat(page.locator(".verdict")).hasText("All 7 members are alive and agree.");
       assertAllPairs(site);
       assertLinesOnTheMap(page, site);
-      started.get("edge-2").node().leaveGroup().await(10, TimeUnit.SECONDS);
+      LoopbackPeers.nodeOf(started.get("edge-2")).leaveGroup().await(10, TimeUnit.SECONDS);
       assertThat(row(page, "edge-2")).hasAttribute("data-state", "left");
-      started.get("store-2").node().close().await(10, TimeUnit.SECONDS);
+      LoopbackPeers.nodeOf(started.get("store-2")).close().await(10, TimeUnit.SECONDS);
       assertThat(row(page, "store-2")).hasAttribute("data-state", "failed");
       assertThat(page.locator(".verdict")).hasText("1 of 6 members has failed");
       shots(page);

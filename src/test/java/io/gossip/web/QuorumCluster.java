@@ -97,13 +97,15 @@ final class QuorumCluster {
 
   /** Crashes node-1 and node-2, and waits until the agent knows of the quorum loss. */
   void crashMajority() throws Exception {
-    within(60, Future.all(voters.get(0).peer().close(), voters.get(1).peer().close()));
+    within(
+        60,
+        Future.all(Managers.nodeOf(voters.get(0)).close(), Managers.nodeOf(voters.get(1)).close()));
     awaitStats(
         agent, stats -> stats.containsKey(QuorumLoss.FIELD) && gauge(stats, "members.failed") == 2);
   }
 
   void crashSurvivor() throws Exception {
-    within(60, voters.get(2).peer().close());
+    within(60, Managers.nodeOf(voters.get(2)).close());
   }
 
   /** Starts a node under a new name, closes the survivor, and returns the new node. */

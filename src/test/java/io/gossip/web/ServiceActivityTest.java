@@ -238,7 +238,7 @@ class ServiceActivityTest {
     GossipVerticle viewer = peers.start("viewer");
     // A bare node lacks the endpoint, like a member of release 0.4.0.
     GossipNode old =
-        new GossipNode(
+        LoopbackPeers.node(
             peers.vertx(),
             LoopbackPeers.quick("old").setSeeds(List.of("127.0.0.1:" + viewer.actualPort())),
             event -> {});
@@ -288,7 +288,7 @@ class ServiceActivityTest {
         JsonObject.of("name", "job", "state", "running"), at(member, "/singletons/items/0"));
 
     long crashed = System.currentTimeMillis();
-    await(group.get(0).node().close());
+    await(LoopbackPeers.nodeOf(group.get(0)).close());
     JsonObject job =
         (JsonObject)
             at(

@@ -10,6 +10,7 @@ import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.Managers;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.GossipVerticle;
+import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -96,7 +97,7 @@ final class TwoClusters {
             .orElseThrow()
             .address()
             .toString();
-    within(60, agentPeer.node().join(HostAndPort.parse(address, 0)));
+    within(60, LoopbackPeers.nodeOf(agentPeer).join(HostAndPort.parse(address, 0)));
   }
 
   int agentPort() {

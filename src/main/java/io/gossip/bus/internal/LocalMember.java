@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class LocalMember implements Shareable {
-  private record Peer(
-      Supplier<Future<Void>> joined, Supplier<Future<PeerStatus>> status, Promise<Void> ended) {}
+  private record Peer(AttachedPeer attached, Promise<Void> ended) {}
 
   private final Monitoring monitoring = new Monitoring();
   private final KeyChanges keyChanges = new KeyChanges();
@@ -178,13 +177,12 @@ public final class LocalMember implements Shareable {
    *
    * @return an action that reports the end of the peer
    */
-  public Optional<Runnable> attach(
-      MemberCalls peerCalls, Supplier<Future<Void>> joined, Supplier<Future<PeerStatus>> status) {
-    Peer attached = new Peer(joined, status, Promise.promise());
+  public Optional<Runnable> attach(AttachedPeer offered) {
+    Peer attached = new Peer(offered, Promise.promise());
     if (!peer.compareAndSet(null, attached)) {
       return Optional.empty();
     }
-    Runnable withdrawCalls = useCalls(peerCalls);
+    Runnable withdrawCalls = useCalls(offered.calls());
     return Optional.of(
         () -> {
           if (peer.compareAndSet(attached, null)) {
@@ -205,13 +203,17 @@ public final class LocalMember implements Shareable {
     Peer current = peer.get();
     return current == null || node
         ? Future.succeededFuture()
-        : current.joined.get().timeout(Arrival.CATCH_UP_MILLIS, TimeUnit.MILLISECONDS);
+        : current.attached.inStep().timeout(Arrival.CATCH_UP_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns the real peer, if one is deployed. */
+  public Optional<AttachedPeer> peer() {
+    return Optional.ofNullable(peer.get()).map(Peer::attached);
   }
 
   /** Asks the peer for its status, unless none is attached. The result completes on any thread. */
   public Optional<Future<PeerStatus>> status() {
-    Peer current = peer.get();
-    return current == null ? Optional.empty() : Optional.of(current.status.get());
+    return peer().map(AttachedPeer::status);
   }
 
   /**

@@ -3,11 +3,13 @@ package io.gossip.cli.agent;
 import io.gossip.composition.Composition;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
+import io.gossip.node.ExtendedPeer;
 import io.gossip.node.GossipVerticle;
 import io.gossip.web.WebOptions;
 import io.gossip.web.WebVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.Optional;
 
 /** The verticles of one peer, started and stopped in an order that loses nothing. */
@@ -15,7 +17,7 @@ public final class LocalPeer {
 
   private final Vertx vertx;
   private final AgentSettings settings;
-  private final GossipVerticle gossip;
+  private final ExtendedPeer gossip;
   private final Composition parts;
   private QueryScripts scripts;
   private volatile Future<Void> started = Future.succeededFuture();
@@ -23,7 +25,7 @@ public final class LocalPeer {
   public LocalPeer(Vertx vertx, AgentSettings settings) {
     this.vertx = vertx;
     this.settings = settings;
-    this.gossip = new GossipVerticle(settings.gossip());
+    this.gossip = new ExtendedPeer(new GossipVerticle(settings.gossip()), List.of());
     this.parts =
         new Composition(vertx, settings.gossip().getAddress())
             .store(settings.db().isPresent() ? settings.storage() : null)
@@ -54,7 +56,7 @@ public final class LocalPeer {
   }
 
   public String name() {
-    return gossip.name();
+    return gossip.node().name();
   }
 
   /** Where other members reach it. */

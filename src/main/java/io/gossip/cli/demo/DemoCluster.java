@@ -1,6 +1,9 @@
 package io.gossip.cli.demo;
 
+import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
+import io.gossip.bus.internal.AttachedPeer;
+import io.gossip.bus.internal.LocalMember;
 import io.gossip.cli.demo.PeerKind.Run;
 import io.gossip.client.GossipClient;
 import io.gossip.client.MemberFollower;
@@ -276,8 +279,10 @@ public final class DemoCluster {
     run.machine().crash();
     peer.stopLoad.run();
     measurements.singleton(peer.name, false);
-    return run.node()
-        .close()
+    return LocalMember.of(run.vertx(), Addresses.DEFAULT_PREFIX)
+        .peer()
+        .map(AttachedPeer::abort)
+        .orElseGet(Future::succeededFuture)
         .eventually(run.closeFiles())
         .onComplete(closed -> run.vertx().close());
   }
@@ -357,7 +362,7 @@ public final class DemoCluster {
       throw new IllegalStateException("the demo is stopping");
     }
     Run run = kind.start(options(peer.index).setPort(peer.port).setSeeds(seedsFor(peer)));
-    peer.port = run.node().actualPort();
+    peer.port = run.port();
     peer.run = run;
     viewpoint.listenTo(run.vertx());
     GossipClient.create(run.vertx()).follow(new Witness(peer.name, run.machine()::crashed));

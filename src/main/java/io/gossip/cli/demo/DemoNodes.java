@@ -1,8 +1,10 @@
 package io.gossip.cli.demo;
 
 import io.gossip.cli.common.SmallVertx;
+import io.gossip.client.GossipClient;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.member.Member;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
 import io.vertx.core.Future;
@@ -59,7 +61,8 @@ final class DemoNodes implements PeerKind {
             .withClusterManager(manager)
             .buildClustered()
             .await(START_SECONDS, TimeUnit.SECONDS);
+    Member self = GossipClient.create(vertx).self().await(START_SECONDS, TimeUnit.SECONDS);
     return new Run(
-        machine, vertx, manager.peer(), vertx::close, () -> Future.future(manager::leave));
+        machine, vertx, self.address().port(), vertx::close, () -> Future.future(manager::leave));
   }
 }

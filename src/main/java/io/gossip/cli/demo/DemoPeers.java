@@ -44,6 +44,6 @@ final class DemoPeers implements PeerKind {
             .store(new StorageOptions().setFile(file))
             .peer(peer);
     parts.start().onFailure(cause -> vertx.close()).await(START_SECONDS, TimeUnit.SECONDS);
-    return new Run(machine, vertx, peer.node(), vertx::close, parts::closeStore);
+    return new Run(machine, vertx, peer.actualPort(), vertx::close, parts::closeStore);
   }
 }

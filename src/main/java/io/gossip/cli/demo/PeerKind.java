@@ -1,6 +1,5 @@
 package io.gossip.cli.demo;
 
-import io.gossip.node.GossipNode;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -15,13 +14,14 @@ interface PeerKind {
    * One run of a peer.
    *
    * @param vertx the application's instance
+   * @param port the gossip port
    * @param stop leaves the cluster and closes that instance
    * @param closeFiles releases the peer's files after a crash, without waiting for the application
    */
   record Run(
       Machine machine,
       Vertx vertx,
-      GossipNode node,
+      int port,
       Supplier<Future<Void>> stop,
       Supplier<Future<Void>> closeFiles) {}
 

@@ -23,7 +23,6 @@ import io.gossip.member.Bytes;
 import io.gossip.node.NodeListener;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
-import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -82,12 +81,10 @@ final class ClusterNode {
    * Starts a peer and joins the cluster. The resulting node knows all other nodes. No future or
    * {@link Completable} of this class completes on the peer's event loop.
    *
-   * @param before verticles to deploy in order, before the peer
    * @param own the application's backend for shared data; {@code null} for Raft
    */
   static Future<ClusterNode> join(
       GossipClusterOptions options,
-      List<Deployable> before,
       RegistrationListener selector,
       LocalMember member,
       Vertx application,
@@ -109,7 +106,7 @@ final class ClusterNode {
     InnerPeer peer = host.peer();
     member.registerIn(peer.vertx(), peer.addresses().prefix());
     Future<ClusterNode> joined =
-        data.start(peer, () -> host.start(before))
+        data.start(peer, host::start)
             .map(
                 started ->
                     new ClusterNode(

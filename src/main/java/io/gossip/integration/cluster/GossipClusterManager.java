@@ -17,7 +17,6 @@ import io.gossip.integration.cluster.eventbus.ContextualNodeListener;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.eventbus.NodeLookup;
 import io.gossip.isolation.Workers;
-import io.gossip.node.GossipNode;
 import io.gossip.node.process.ProcessWatch;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
@@ -37,7 +36,6 @@ import io.vertx.core.spi.cluster.NodeListener;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.transport.Transport;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,7 +71,6 @@ public final class GossipClusterManager implements ClusterManager {
 
   private final Supplier<Configuration> configuration;
   private final Supplier<@Nullable ClusteredBusOptions> busSection;
-  private final List<Deployable> before = new ArrayList<>();
   private final LocalMember member = new LocalMember();
   private final Monitoring monitoring = member.monitoring();
   private volatile @Nullable Agreement agreement;
@@ -145,16 +142,6 @@ public final class GossipClusterManager implements ClusterManager {
   }
 
   /**
-   * Deploys a verticle in the peer's Vert.x instance before the peer starts, typically a {@code
-   * StorageVerticle}. Any other verticle runs as a worker verticle, so that it cannot block the
-   * peer.
-   */
-  public GossipClusterManager before(Deployable verticle) {
-    before.add(verticle);
-    return this;
-  }
-
-  /**
    * Sets the backend for cluster-wide maps, locks and counters, such as a {@link
    * PostgresAgreement}. Call this before the node starts.
    */
@@ -194,13 +181,8 @@ public final class GossipClusterManager implements ClusterManager {
     return new GossipRelay(node().peer(), node().callbacks(), node().data());
   }
 
-  /**
-   * Returns this node's gossip peer. Its futures complete in order on a thread of the manager.
-   *
-   * @throws IllegalStateException if the node has not joined yet
-   */
-  public GossipNode peer() {
-    return node().peer().node();
+  InnerPeer peer() {
+    return node().peer();
   }
 
   /**
@@ -223,7 +205,7 @@ public final class GossipClusterManager implements ClusterManager {
     if (!isActive()
         || relay == null
         || monitoring.stopping()
-        || peer().addressLost()
+        || peer().node().addressLost()
         || seeking()) {
       return Future.succeededFuture(false);
     }
@@ -343,8 +325,7 @@ public final class GossipClusterManager implements ClusterManager {
     Agreement own = agreement;
     DataOptions.checkForManager(configuration.options(), own != null);
     configuration.withAgreement(own == null ? null : () -> own).registerForManager(vertx);
-    return ClusterNode.join(
-        configuration.options(), before, updated, member, vertx, own, peerTransport);
+    return ClusterNode.join(configuration.options(), updated, member, vertx, own, peerTransport);
   }
 
   private Future<Void> readCertificates(ClusterNode joined) {

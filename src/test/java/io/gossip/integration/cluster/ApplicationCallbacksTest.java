@@ -48,7 +48,7 @@ class ApplicationCallbacksTest {
   private final Managers managers = new Managers();
   private final List<Vertx> nodes = new ArrayList<>();
   private final Map<String, Set<Thread>> threads = new ConcurrentHashMap<>();
-  private final CompletableFuture<Vertx> peerVertx = new CompletableFuture<>();
+  private GossipClusterManager observed;
 
   @AfterEach
   void close() throws Exception {
@@ -66,11 +66,8 @@ class ApplicationCallbacksTest {
   }
 
   private GossipClusterManager observed(GossipClusterManager manager) {
-    return manager.before(
-        context -> {
-          record("verticle in the peer's Vert.x");
-          return Future.succeededFuture(peerVertx.complete(context.owner()));
-        });
+    observed = manager;
+    return manager;
   }
 
   private void record(String callback) {
@@ -81,14 +78,14 @@ class ApplicationCallbacksTest {
 
   private Thread peerThread() throws Exception {
     CompletableFuture<Thread> thread = new CompletableFuture<>();
-    peerVertx.get().runOnContext(now -> thread.complete(Thread.currentThread()));
+    Managers.peerVertxOf(observed).runOnContext(now -> thread.complete(Thread.currentThread()));
     return thread.get(30, SECONDS);
   }
 
   /** Holds the peer until the handler is set, so that the call cannot complete before. */
   private <T> T observe(String callback, Supplier<Future<T>> call) throws Exception {
     CompletableFuture<Void> handlerSet = new CompletableFuture<>();
-    peerVertx.get().runOnContext(now -> handlerSet.join());
+    Managers.peerVertxOf(observed).runOnContext(now -> handlerSet.join());
     Future<T> result;
     try {
       result = call.get().andThen(done -> record(callback));
@@ -122,7 +119,7 @@ class ApplicationCallbacksTest {
             assertEquals(vertx, Vertx.currentContext().owner());
             map.put(id, "present").await();
             vertx.eventBus().consumer(id, message -> {}).completion().await();
-            manager.peer().members().await();
+            Managers.nodeOf(manager).members().await();
             GossipClient.create(vertx).members().await();
             events.add("added " + id);
             throw new IllegalStateException("must not affect later notifications");
@@ -171,15 +168,17 @@ class ApplicationCallbacksTest {
         observe("lock", () -> Future.future(done -> manager.getLockWithTimeout("l", 30_000, done)));
     observe("held", ((FencedLock) lock)::held);
     observe("ready", manager::ready);
-    observe("members", manager.peer()::members);
-    observe("drift", manager.peer()::drift);
-    observe("state", () -> manager.peer().state().setAll(Map.of("key", Bytes.ofText("1"))));
+    observe("members", Managers.nodeOf(manager)::members);
+    observe("drift", Managers.nodeOf(manager)::drift);
+    observe(
+        "state", () -> Managers.nodeOf(manager).state().setAll(Map.of("key", Bytes.ofText("1"))));
 
     observe(
-        "query", () -> manager.peer().commands().ask(QUERY, any -> {}, member -> record("ack")));
+        "query",
+        () -> Managers.nodeOf(manager).commands().ask(QUERY, any -> {}, member -> record("ack")));
     observe("leave", () -> spi(manager::leave));
 
-    assertNoneRanOn(peer, "ack", "verticle in the peer's Vert.x");
+    assertNoneRanOn(peer, "ack");
   }
 
   private static Future<Void> spi(Consumer<Completable<Void>> call) {
@@ -214,14 +213,14 @@ class ApplicationCallbacksTest {
             .completion());
 
     for (int i = 0; i < 20; i++) {
-      manager.peer().commands().event("e" + i, Bytes.EMPTY, false);
+      Managers.nodeOf(manager).commands().event("e" + i, Bytes.EMPTY, false);
     }
     for (int i = 0; i < 20; i++) {
       assertEquals("e" + i, events.poll(30, SECONDS));
     }
     observe("request", () -> bus.request(addresses.stats(), new JsonObject()));
 
-    within(30, manager.peer().commands().ask(QUERY, any -> {}));
+    within(30, Managers.nodeOf(manager).commands().ask(QUERY, any -> {}));
 
     assertNoneRanOn(peerThread(), "reply", addresses.events(), addresses.queries("q"));
   }

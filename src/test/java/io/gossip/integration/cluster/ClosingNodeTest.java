@@ -56,10 +56,13 @@ class ClosingNodeTest {
       a.setPeriodic(200, due -> a.eventBus().send("work", ""));
       Waiting.until(a, 30, () -> Future.succeededFuture(probes.get()), count -> count > 0);
 
-      String name = leaving.peer().name();
+      String name = Managers.nodeOf(leaving).name();
       closed = b.close();
       Waiting.until(
-          a, 30, () -> staying.peer().state().get(name, "vertx.closing"), Optional::isPresent);
+          a,
+          30,
+          () -> Managers.nodeOf(staying).state().get(name, "vertx.closing"),
+          Optional::isPresent);
       int before = probes.get();
       a.timer(3, SECONDS).await(30, SECONDS); // three rounds
       assertTrue(probes.get() - before <= 1, "only a probe that was already on its way");

@@ -45,7 +45,7 @@ class EventBusCertificateTest {
 
   private record Node(Vertx vertx, GossipClusterManager manager, String web) {
     String name() {
-      return manager.peer().name();
+      return Managers.nodeOf(manager).name();
     }
   }
 
@@ -133,7 +133,11 @@ class EventBusCertificateTest {
     Schemas.assertValid("stats", new JsonObject(await(first, "/api/v1/stats", "\"conditions\"")));
     Console doctor =
         Console.run(
-            "doctor", "--peer", first.manager().peer().address().toString(), "--web", first.web());
+            "doctor",
+            "--peer",
+            Managers.nodeOf(first.manager()).address().toString(),
+            "--web",
+            first.web());
     assertEquals(1, doctor.exit(), doctor.out());
     assertTrue(
         doctor.out().matches("(?s).*FAILED +event-bus .*CN=expired expired at.*"), doctor.out());

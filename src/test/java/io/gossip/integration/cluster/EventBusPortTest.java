@@ -59,7 +59,7 @@ class EventBusPortTest {
     all.add(vertx);
     WebVerticle web = new WebVerticle(new WebOptions().setHost(HOST).setPort(0));
     vertx.deployVerticle(web).await(30, SECONDS);
-    return new Node(vertx, manager.peer().address().toString(), web.url());
+    return new Node(vertx, Managers.nodeOf(manager).address().toString(), web.url());
   }
 
   private String await(Node node, String path, Predicate<String> wanted) throws Exception {

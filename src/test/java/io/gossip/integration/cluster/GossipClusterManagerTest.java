@@ -17,6 +17,7 @@ import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.member.Bytes;
 import io.gossip.node.GossipNode;
 import io.gossip.node.GossipOptions;
+import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -182,7 +183,7 @@ class GossipClusterManagerTest {
     try (ServerSocket silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       GossipOptions gossip = new GossipOptions().setHost("127.0.0.1").setPort(0).setStorage(false);
       GossipNode seed =
-          new GossipNode(plain, new GossipOptions(gossip).setName("seed"), event -> {});
+          LoopbackPeers.node(plain, new GossipOptions(gossip).setName("seed"), event -> {});
       seed.start().await(20, TimeUnit.SECONDS);
       gossip.setSeeds(
           List.of("127.0.0.1:" + seed.actualPort(), "127.0.0.1:" + silent.getLocalPort()));
@@ -207,7 +208,7 @@ class GossipClusterManagerTest {
     Vertx plain = Vertx.vertx();
     try {
       GossipNode seed =
-          new GossipNode(
+          LoopbackPeers.node(
               plain,
               new GossipOptions().setName("seed").setHost("127.0.0.1").setPort(0).setStorage(false),
               event -> {
@@ -260,7 +261,7 @@ class GossipClusterManagerTest {
     for (int i = 0; i < 100; i++) {
       assertEquals("first a" + i, ask(i % 2 == 0 ? asking : late, "a" + i));
     }
-    first.peer().close().await(10, TimeUnit.SECONDS); // without a leave, as if killed
+    Managers.nodeOf(first).close().await(10, TimeUnit.SECONDS); // without a leave, as if killed
     consume(start(new GossipClusterManager(options)), "a1", "second");
     assertEquals("second", ask(asking, "a1"));
     assertEquals("second", ask(late, "a1"));
@@ -280,7 +281,7 @@ class GossipClusterManagerTest {
     GossipClusterManager first = new GossipClusterManager(options);
     consume(start(first), "a", "first");
     assertEquals("first", ask(asking, "a"));
-    first.peer().close().await(10, TimeUnit.SECONDS); // without a leave, as if killed
+    Managers.nodeOf(first).close().await(10, TimeUnit.SECONDS); // without a leave, as if killed
     consume(start(new GossipClusterManager(options)), "a", "second");
     for (int i = 0; i < 4; i++) {
       assertEquals("second", ask(asking, "a"));
@@ -293,7 +294,7 @@ class GossipClusterManagerTest {
     GossipClusterManager first = managers.next();
     Vertx predecessor = start(first);
     GossipClusterOptions options = managers.options().setJoinMillis(500);
-    options.getGossip().setName(first.peer().name());
+    options.getGossip().setName(Managers.nodeOf(first).name());
     Future<Vertx> starting = Managers.start(new GossipClusterManager(options), new VertxOptions());
     starting.onSuccess(started::add);
     assertThrows(TimeoutException.class, () -> starting.await(3, TimeUnit.SECONDS));
@@ -310,7 +311,7 @@ class GossipClusterManagerTest {
     consume(start(gone), "a", "gone");
     consume(start(managers.next()), "b", "there");
     assertEquals("gone", ask(asking, "a"));
-    gone.peer().close().await(10, TimeUnit.SECONDS);
+    Managers.nodeOf(gone).close().await(10, TimeUnit.SECONDS);
     Waiting.until(
         asking,
         20,

@@ -38,7 +38,7 @@ public class GossipFaultToleranceTest extends FaultToleranceTest {
   @Override
   protected void afterNodesKilled() throws Exception {
     super.afterNodesKilled();
-    GossipNode peer = ((GossipClusterManager) vertx.clusterManager()).peer();
+    GossipNode peer = Managers.nodeOf(((GossipClusterManager) vertx.clusterManager()));
     List<Member> killed =
         peer.members().await(10, TimeUnit.SECONDS).members().stream()
             .filter(member -> member.state() == MemberState.DEAD)

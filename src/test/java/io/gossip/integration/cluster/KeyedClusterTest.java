@@ -14,6 +14,7 @@ import io.gossip.client.KeyedOptions;
 import io.gossip.client.KeyedService;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
+import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -236,7 +237,7 @@ class KeyedClusterTest {
     assertTrue(!holders.containsValue(stopping.name) && !store.isEmpty());
     assertEquals(List.of(), problems);
 
-    within(120, crashing.peer.node().close());
+    within(120, LoopbackPeers.nodeOf(crashing.peer).close());
     until(() -> stats(front).members().equals(List.of(survivor.name)));
     for (int i = 0; i < KEYS; i++) {
       within(120, counters(front.vertx).request("key-" + i, null, PATIENT));

@@ -83,7 +83,7 @@ class LeadershipTest {
     News second = nextWithout(first.node());
     assertTrue(fence(second) > fence(first), first + " " + second);
     // Its peer stops without a leave, so the node is isolated.
-    all.get(second.node() - 1).peer().close().await(10, TimeUnit.SECONDS);
+    Managers.nodeOf(all.get(second.node() - 1)).close().await(10, TimeUnit.SECONDS);
     List<News> both = List.of(nextWithout(first.node()), nextWithout(first.node()));
     News lost = both.get(both.get(0).mandate().isEmpty() ? 0 : 1);
     assertEquals(new News(second.node(), Optional.empty()), lost);

@@ -1,6 +1,7 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.interop.LoopbackPorts;
+import io.gossip.node.GossipNode;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -57,5 +58,14 @@ public final class Managers {
   /** The gossip address of the first manager, even before it starts. */
   public synchronized String seed() {
     return "127.0.0.1:" + first;
+  }
+
+  public static GossipNode nodeOf(GossipClusterManager manager) {
+    return manager.peer().node();
+  }
+
+  /** The private Vert.x instance in which the manager's peer runs. */
+  public static Vertx peerVertxOf(GossipClusterManager manager) {
+    return manager.peer().vertx();
   }
 }

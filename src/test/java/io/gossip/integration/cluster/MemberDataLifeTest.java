@@ -21,6 +21,7 @@ import io.gossip.integration.cluster.DataMembers.Member;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.Bytes;
 import io.gossip.node.GossipVerticle;
+import io.gossip.node.LoopbackPeers;
 import io.gossip.node.NodeState;
 import io.gossip.raft.model.ByteReader;
 import io.gossip.raft.model.ByteWriter;
@@ -113,7 +114,7 @@ class MemberDataLifeTest {
   void theRolloutThatEnablesTheOptionAgainDoesNotStall(boolean outdated) throws Exception {
     GossipVerticle seed = new GossipVerticle(members.managers.options().getGossip());
     await(members.vertx().deployVerticle(seed));
-    NodeState state = seed.node().state();
+    NodeState state = LoopbackPeers.nodeOf(seed).state();
     List<GossipClusterOptions> options = List.of(onDisk(1, "a"), onDisk(3, "b"), onDisk(3, "c"));
     List<Member> running = new ArrayList<>(List.of(members.start(options.get(0))));
     long count = running.get(0).increment();

@@ -50,7 +50,7 @@ class NodesComeAndGoTest {
 
     /** Stops without a leave, as a killed process does. */
     Future<Void> kill() {
-      return manager.peer().close();
+      return Managers.nodeOf(manager).close();
     }
   }
 
@@ -169,8 +169,7 @@ class NodesComeAndGoTest {
 
   /** The number of a node's direct pings that were answered. */
   private static Future<Long> probes(Node node) {
-    return node.manager()
-        .peer()
+    return Managers.nodeOf(node.manager())
         .stats()
         .map(
             stats -> stats.getJsonObject("histograms").getJsonObject("probe.rtt").getLong("count"));

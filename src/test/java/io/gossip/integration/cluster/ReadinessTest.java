@@ -55,7 +55,7 @@ class ReadinessTest {
     GossipClusterManager manager = start(apart);
     assertFalse(within(60, manager.ready()));
 
-    within(60, manager.peer().join(HostAndPort.parse(managers.seed(), 0)));
+    within(60, Managers.nodeOf(manager).join(HostAndPort.parse(managers.seed(), 0)));
     awaitReady(manager);
   }
 

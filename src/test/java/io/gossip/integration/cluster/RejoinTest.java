@@ -34,10 +34,10 @@ class RejoinTest {
       MessageConsumer<Object> consumer = other.eventBus().consumer("orders", message -> {});
       consumer.completion().await(10, TimeUnit.SECONDS);
       Waiting.until(one, 10, () -> consumers(stays), all -> all.size() == 1);
-      goes.peer().leaveGroup().await(10, TimeUnit.SECONDS);
+      Managers.nodeOf(goes).leaveGroup().await(10, TimeUnit.SECONDS);
       Waiting.until(one, 10, () -> consumers(stays), List::isEmpty);
       consumer.unregister().await(10, TimeUnit.SECONDS);
-      goes.peer().rejoin().await(10, TimeUnit.SECONDS);
+      Managers.nodeOf(goes).rejoin().await(10, TimeUnit.SECONDS);
       Waiting.until(
           one, 10, () -> Future.succeededFuture(stays.getNodes()), nodes -> nodes.size() == 2);
       Waiting.until(one, 10, () -> consumers(stays), List::isEmpty);

@@ -83,7 +83,7 @@ class RoutingTest {
   }
 
   private static Future<JsonObject> statsWhileSending(Vertx sender, GossipClusterManager manager) {
-    return responders(sender).compose(sent -> manager.peer().stats());
+    return responders(sender).compose(sent -> Managers.nodeOf(manager).stats());
   }
 
   private static long acks(JsonObject stats) {
@@ -93,9 +93,7 @@ class RoutingTest {
   @Test
   void requestsAvoidASilentNodeUntilTheBusReachesItAndPublishDoesNot() throws Exception {
     GossipClusterManager manager = manager(50);
-    CompletableFuture<Vertx> silentPeer = new CompletableFuture<>();
-    GossipClusterManager silentManager =
-        manager(50).before(context -> Future.succeededFuture(silentPeer.complete(context.owner())));
+    GossipClusterManager silentManager = manager(50);
     Vertx sender = start(manager);
     Vertx silent = consumer(silentManager, "silent");
     consumer(manager(50), "healthy");
@@ -112,12 +110,12 @@ class RoutingTest {
                 delivery.next();
               }
             });
-    long before = acks(manager.peer().stats().await(30, SECONDS));
+    long before = acks(Managers.nodeOf(manager).stats().await(30, SECONDS));
     Waiting.until(
         sender, 30, () -> statsWhileSending(sender, manager), stats -> acks(stats) > before + 10);
 
-    silentPeer.get().runOnContext(blocked -> unblock.join());
-    JsonArray names = JsonArray.of(silentManager.peer().name());
+    Managers.peerVertxOf(silentManager).runOnContext(blocked -> unblock.join());
+    JsonArray names = JsonArray.of(Managers.nodeOf(silentManager).name());
     JsonObject stats =
         Waiting.until(
             sender,
@@ -135,25 +133,24 @@ class RoutingTest {
 
     busRecovered.complete();
     Waiting.until(sender, 30, () -> responders(sender), Set.of("healthy", "silent")::equals);
-    Waiting.until(sender, 30, manager.peer()::stats, each -> !each.containsKey("avoided"));
+    Waiting.until(
+        sender, 30, Managers.nodeOf(manager)::stats, each -> !each.containsKey("avoided"));
   }
 
   @Test
   void zeroPercentDisablesAvoidance() throws Exception {
     GossipClusterManager manager = manager(0);
-    CompletableFuture<Vertx> silentPeer = new CompletableFuture<>();
     Vertx sender = start(manager);
-    consumer(
-        manager(0).before(context -> Future.succeededFuture(silentPeer.complete(context.owner()))),
-        "silent");
+    GossipClusterManager silentManager = manager(0);
+    consumer(silentManager, "silent");
     consumer(manager(0), "healthy");
     responders(sender).await(30, SECONDS);
     sender.timer(500).await(30, SECONDS);
 
-    silentPeer.get().runOnContext(blocked -> unblock.join());
+    Managers.peerVertxOf(silentManager).runOnContext(blocked -> unblock.join());
     sender.timer(1_500).await(30, SECONDS);
 
     assertEquals(Set.of("healthy", "silent"), responders(sender).await(30, SECONDS));
-    assertFalse(manager.peer().stats().await(30, SECONDS).containsKey("avoided"));
+    assertFalse(Managers.nodeOf(manager).stats().await(30, SECONDS).containsKey("avoided"));
   }
 }

@@ -62,7 +62,7 @@ class SharedDataOperationsTest {
     Waiting.until(second, 30, client::stats, stats -> stats.containsKey("voting"));
     Waiting.until(second, 30, learner::ready, ready -> ready);
 
-    within(60, voter.peer().close());
+    within(60, Managers.nodeOf(voter).close());
     JsonObject down =
         Waiting.until(
             second,

@@ -75,12 +75,12 @@ class SingletonClusterTest {
                   .setExpectNodes(1)
                   .setJoinMillis(Managers.JOIN_MILLIS));
       Vertx vertx = await(Managers.start(manager, new VertxOptions()));
-      node = new Node(vertx, manager.peer(), "");
+      node = new Node(vertx, Managers.nodeOf(manager), "");
     } else {
       Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
       GossipVerticle peer = new GossipVerticle(gossip);
       String id = await(vertx.deployVerticle(peer));
-      node = new Node(vertx, peer.node(), id);
+      node = new Node(vertx, LoopbackPeers.nodeOf(peer), id);
     }
     nodes.put(name, node);
     all.add(node);

@@ -75,7 +75,8 @@ class StoppingMemberTest {
     within(30, stopping.future());
 
     assertThat(within(30, manager.ready())).isFalse();
-    assertThat(within(30, manager.peer().stats()).getString("notReady")).contains("stopping");
+    assertThat(within(30, Managers.nodeOf(manager).stats()).getString("notReady"))
+        .contains("stopping");
     drained.complete();
     within(60, closed);
   }

@@ -12,7 +12,6 @@ import io.gossip.bus.Why;
 import io.gossip.client.GossipClient;
 import io.gossip.node.Waiting;
 import io.gossip.storage.StorageOptions;
-import io.gossip.storage.StorageVerticle;
 import io.gossip.web.WebOptions;
 import io.gossip.web.WebVerticle;
 import io.vertx.core.Future;
@@ -50,8 +49,12 @@ class VotersTest {
   }
 
   private GossipClusterManager manager() {
+    return new GossipClusterManager(options());
+  }
+
+  private GossipClusterOptions options() {
     // No voter is replaced while the test runs.
-    return new GossipClusterManager(managers.options().setReplaceMillis(600_000));
+    return managers.options().setReplaceMillis(600_000);
   }
 
   private static Future<String> metrics(Vertx vertx, int port) {
@@ -63,7 +66,8 @@ class VotersTest {
     long begun = System.currentTimeMillis();
     Path file = folder.resolve("gossip.db");
     GossipClusterManager first =
-        manager().before(new StorageVerticle(new StorageOptions().setFile(file.toString())));
+        new GossipClusterManager(
+            options().setStorage(new StorageOptions().setFile(file.toString())));
     Vertx one = start(first);
     WebVerticle web = new WebVerticle(new WebOptions().setPort(0));
     one.deployVerticle(web).await(20, TimeUnit.SECONDS);
@@ -105,7 +109,7 @@ class VotersTest {
     assertTrue(
         leader.sentences().get(1).contains("; it has been the leader since "), leader::toString);
 
-    last.peer().close().await(10, TimeUnit.SECONDS); // without a leave, as if killed
+    Managers.nodeOf(last).close().await(10, TimeUnit.SECONDS); // without a leave, as if killed
     Waiting.until(
         one,
         30,

@@ -110,7 +110,7 @@ class DiscoveryTest {
     awaitRecord("api", record -> record.getStatus() == Status.OUT_OF_SERVICE);
     await(here.client("a").away(0));
     awaitRecord("api", record -> record.getStatus() == Status.UP);
-    await(a.node().close());
+    await(LoopbackPeers.nodeOf(a).close());
     awaitNames(there, ofThere);
   }
 

@@ -73,7 +73,7 @@ class GossipMetricsTest {
       assertTrue(names().containsAll(ALWAYS), names().toString());
       assertEquals(1, registry.get("gossip.up").tag("app", "shop").gauge().value());
       assertEquals(1, registry.get("gossip.members").tag("state", "alive").gauge().value());
-      peer.node().close().await(10, TimeUnit.SECONDS);
+      LoopbackPeers.nodeOf(peer).close().await(10, TimeUnit.SECONDS);
       metrics.read().await(10, TimeUnit.SECONDS);
       assertEquals(Set.of("gossip.up"), names());
       assertEquals(0, registry.get("gossip.up").gauge().value());

@@ -8,6 +8,7 @@ import io.gossip.Slow;
 import io.gossip.bus.RoutingRequest;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
+import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -99,14 +100,14 @@ class SilentServerTest {
     Waiting.until(
         vertx,
         30,
-        () -> responders(client).compose(sent -> local.node().stats()),
+        () -> responders(client).compose(sent -> LoopbackPeers.nodeOf(local).stats()),
         stats -> stats.getJsonObject("counters").getLong("messages.in.ack", 0L) > 12);
 
     blockable.runOnContext(blocked -> unblock.join());
     Waiting.until(
         vertx,
         30,
-        () -> responders(client).compose(sent -> local.node().stats()),
+        () -> responders(client).compose(sent -> LoopbackPeers.nodeOf(local).stats()),
         stats -> JsonArray.of("silent").equals(stats.getJsonArray("avoided")));
     assertEquals(Set.of("healthy"), responders(client).await(30, SECONDS));
 

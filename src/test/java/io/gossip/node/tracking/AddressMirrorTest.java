@@ -58,7 +58,7 @@ class AddressMirrorTest {
         Waiting.until(
             peers.vertx(),
             20,
-            () -> two.node().stats(),
+            () -> LoopbackPeers.nodeOf(two).stats(),
             found -> !found.getJsonObject("mirror").getJsonArray("seen").isEmpty());
     Schemas.assertValid("stats", stats);
     String seen = "127.0.0.1:" + two.actualPort();
@@ -73,7 +73,8 @@ class AddressMirrorTest {
     assertEquals(
         "this peer advertises 127.0.0.2:" + two.actualPort() + ", but one sees it at " + seen,
         stats.getJsonArray("problems").getString(0));
-    JsonObject others = Waiting.until(peers.vertx(), 5, () -> one.node().stats(), any -> true);
+    JsonObject others =
+        Waiting.until(peers.vertx(), 5, () -> LoopbackPeers.nodeOf(one).stats(), any -> true);
     assertEquals(new JsonArray(), others.getJsonObject("mirror").getJsonArray("seen"));
     assertFalse(others.containsKey("problems"));
   }

@@ -41,7 +41,7 @@ class AddressesTest {
         LoopbackPeers.quick("b").setHost("::1").setSeeds(List.of("[::1]:" + a.actualPort())));
     peers.awaitView("a", 5, Map.of("a", ALIVE, "b", ALIVE));
     peers.awaitView("b", 5, Map.of("a", ALIVE, "b", ALIVE));
-    assertEquals(16, a.node().address().ip().length());
+    assertEquals(16, LoopbackPeers.nodeOf(a).address().ip().length());
     RemoteGossipClient client =
         RemoteGossipClient.create(peers.vertx(), RemoteOptions.plain(2_000));
     RemoteMembers members =
@@ -52,22 +52,22 @@ class AddressesTest {
   @Test
   void aHostNameMayBeListenedOn() throws Exception {
     GossipVerticle a = peers.start(LoopbackPeers.quick("a").setHost("localhost"));
-    assertEquals("127.0.0.1:" + a.actualPort(), a.node().address().toString());
+    assertEquals("127.0.0.1:" + a.actualPort(), LoopbackPeers.nodeOf(a).address().toString());
   }
 
   @Test
   void listenedOnAndAdvertisedMayDiffer() throws Exception {
     GossipVerticle a =
         peers.start(LoopbackPeers.quick("a").setAdvertiseHost("127.0.0.2").setAdvertisePort(4_711));
-    assertEquals(MemberAddress.parse("127.0.0.2:4711"), a.node().address());
+    assertEquals(MemberAddress.parse("127.0.0.2:4711"), LoopbackPeers.nodeOf(a).address());
     assertFalse(a.actualPort() == 4_711);
   }
 
   @Test
   void aPeerThatListensOnAllAdvertisesOneIpv4AddressInFourBytes() throws Exception {
     GossipVerticle a = peers.start(LoopbackPeers.quick("a").setHost("0.0.0.0").setEncrypt("none"));
-    assertEquals(4, a.node().address().ip().length());
-    assertFalse(a.node().address().host().equals("0.0.0.0"));
+    assertEquals(4, LoopbackPeers.nodeOf(a).address().ip().length());
+    assertFalse(LoopbackPeers.nodeOf(a).address().host().equals("0.0.0.0"));
   }
 
   @Test

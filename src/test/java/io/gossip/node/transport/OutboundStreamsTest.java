@@ -32,7 +32,8 @@ class OutboundStreamsTest {
 
   @BeforeEach
   void start() throws Exception {
-    node = new GossipNode(vertx, LoopbackPeers.quick("a").setTcpTimeoutMillis(500), event -> {});
+    node =
+        LoopbackPeers.node(vertx, LoopbackPeers.quick("a").setTcpTimeoutMillis(500), event -> {});
     await(node.start());
   }
 

@@ -57,7 +57,7 @@ class WatchStreamsTest {
       awaitWatches(name, 4);
     }
     long ended = System.nanoTime();
-    last.node().close().await(10, TimeUnit.SECONDS);
+    LoopbackPeers.nodeOf(last).close().await(10, TimeUnit.SECONDS);
     for (String name : List.of("a", "b", "c")) {
       // The shortest suspicion takes 100 s here, so it cannot end these waits.
       Member dead = peers.awaitState(name, 20, "d", MemberState.DEAD);
@@ -99,7 +99,7 @@ class WatchStreamsTest {
     for (String name : List.of("a", "b", "c")) {
       awaitWatches(name, 4);
     }
-    group.get(2).node().leave().await(10, TimeUnit.SECONDS);
+    LoopbackPeers.nodeOf(group.get(2)).leave().await(10, TimeUnit.SECONDS);
     for (String name : List.of("a", "b")) {
       peers.awaitState(name, 10, "c", MemberState.LEFT);
       awaitWatches(name, 2);

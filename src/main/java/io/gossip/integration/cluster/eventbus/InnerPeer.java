@@ -10,6 +10,8 @@ import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
 import io.gossip.member.Printable;
+import io.gossip.node.DeployedPeer;
+import io.gossip.node.ExtendedPeer;
 import io.gossip.node.GossipNode;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
@@ -42,7 +44,7 @@ public final class InnerPeer {
   private final GossipClusterOptions options;
   private final Vertx vertx;
   private final Context context;
-  private final GossipVerticle peer;
+  private final ExtendedPeer peer;
   private volatile boolean member;
 
   /**
@@ -58,10 +60,10 @@ public final class InnerPeer {
     if (gossip.getRejoinMinMillis() == null) {
       gossip.setRejoinMinMillis(VertxNode.REJOIN_MIN_MILLIS);
     }
-    this.peer = new GossipVerticle(gossip, listeners);
+    this.peer = new ExtendedPeer(new GossipVerticle(gossip), listeners);
   }
 
-  public GossipVerticle verticle() {
+  public ExtendedPeer verticle() {
     return peer;
   }
 
@@ -220,16 +222,21 @@ public final class InnerPeer {
 
   /** Runs the handler on the peer's event loop for each {@code gossip.recover} request. */
   public void recoveryHandler(Function<RecoverRequest, Future<Recovery>> handler) {
-    peer.recoverRequestHandler(request -> call(() -> handler.apply(request)));
+    deployed().recoveryHandler(request -> call(() -> handler.apply(request)));
   }
 
   /** Runs the handler on the peer's event loop for each status request, with its filter. */
   public void sharedDataHandler(Function<String, JsonObject> handler) {
-    peer.sharedDataHandler(filter -> call(() -> Future.succeededFuture(handler.apply(filter))));
+    deployed()
+        .sharedDataHandler(filter -> call(() -> Future.succeededFuture(handler.apply(filter))));
   }
 
   public void sharedDataAdmin(SharedDataAdmin admin) {
-    peer.sharedDataAdmin(admin);
+    deployed().sharedDataAdmin(admin);
+  }
+
+  private DeployedPeer deployed() {
+    return peer.peer().orElseThrow();
   }
 
   public LocalMember localMember() {

@@ -3,13 +3,8 @@ package io.gossip.integration.cluster.eventbus;
 import io.gossip.composition.Composition;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.isolation.PrivateVertx;
-import io.gossip.node.GossipNode;
 import io.gossip.node.NodeListener;
-import io.gossip.storage.StorageVerticle;
-import io.vertx.core.Deployable;
-import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
-import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.transport.Transport;
@@ -44,34 +39,23 @@ public final class PrivatePeer {
   }
 
   /** Starts the peer and waits until it has caught up with the cluster. */
-  public Future<Void> start(List<Deployable> before) {
-    Composition parts =
-        new Composition(vertx, peer.addresses().prefix())
-            .store(peer.options().getStorage())
-            .peer(peer.verticle());
-    before.forEach(each -> parts.beforePeer(each, deployment(each, before)));
-    return parts
+  public Future<Void> start() {
+    return new Composition(vertx, peer.addresses().prefix())
+        .store(peer.options().getStorage())
+        .peer(peer.verticle())
         .start()
         .compose(deployed -> peer.awaitJoin())
         .onSuccess(joined -> peer.node().callbackExecutor(callbacks));
-  }
-
-  /** The application's verticles run on workers of their own, because they might block. */
-  private static DeploymentOptions deployment(Deployable verticle, List<Deployable> all) {
-    return verticle instanceof StorageVerticle
-        ? new DeploymentOptions()
-        : new DeploymentOptions()
-            .setThreadingModel(ThreadingModel.WORKER)
-            .setWorkerPoolName("gossip-before")
-            .setWorkerPoolSize(all.size());
   }
 
   /** Announces the leave, keeps responding briefly, and then closes the peer's Vert.x instance. */
   public synchronized Future<Void> leave() {
     peer.leaving();
     if (left == null) {
-      GossipNode node = peer.node();
-      Future<Void> said = node == null ? Future.succeededFuture() : peer.call(node::leave);
+      Future<Void> said =
+          peer.verticle().peer().isEmpty()
+              ? Future.succeededFuture()
+              : peer.call(peer.node()::leave);
       left = said.transform(done -> vertx.close());
     }
     return left;
