@@ -20,7 +20,7 @@ public record VertxNode(String run, String host, int port, @Nullable JsonObject 
   /** The state key in which the Raft leader announces the voters. */
   public static final String VOTERS_KEY = "vertx.voters";
 
-  /** The field of {@link #KEY} in which a node advertises its feature level, if it is above 0. */
+  /** The field of {@link #KEY} in which a node advertises its feature level. */
   public static final String FEATURE_LEVEL = "featureLevel";
 
   /** The default of {@code rejoinMinMillis} on clustered nodes, which often start together. */
@@ -52,8 +52,8 @@ public record VertxNode(String run, String host, int port, @Nullable JsonObject 
   }
 
   /**
-   * Encodes the value for a node that only takes part in shared data. Releases up to 0.7.0 require
-   * a host and a port, but connect only to nodes with consumers.
+   * Encodes the value for a node that only takes part in shared data. Readers require a host and a
+   * port, but connect only to nodes with consumers.
    */
   public static Bytes withoutEventBus(String run, MemberAddress peer) {
     Bytes endpoint = new VertxNode(run, peer.host(), peer.port(), null).toBytes();

@@ -4,13 +4,11 @@ import io.gossip.bus.ClusterStatus;
 import io.gossip.bus.ConsumersAnswer;
 import io.gossip.bus.JsonEnvelope;
 import io.gossip.bus.VertxNode;
-import io.gossip.isolation.JsonFormat;
 import io.gossip.isolation.Workers;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -160,17 +158,9 @@ final class ClusterRequests extends MessageRequests {
   @Override
   public void stateChanged(StateEntry entry) {
     switch (entry.key()) {
-      case VertxNode.KEY -> include(capable, entry.peer(), !entry.gone() && hasLevel(entry));
+      case VertxNode.KEY -> include(capable, entry.peer(), !entry.gone());
       case VertxNode.VOTERS_KEY -> include(announcers, entry.peer(), !entry.gone());
       default -> {}
-    }
-  }
-
-  private static boolean hasLevel(StateEntry description) {
-    try {
-      return JsonFormat.object(description.value().text()).containsKey(VertxNode.FEATURE_LEVEL);
-    } catch (DecodeException e) {
-      return false;
     }
   }
 

@@ -37,7 +37,7 @@ record VoterRemoval(Host host, ConsensusStatus status, Outbox outbox, String nod
       done.completeExceptionally(
           new TimeoutException(
               failure(
-                  "the leader has not removed it. A majority of the voters must be up to date, and the leader must run release 0.5.0 or later")));
+                  "the leader has not removed it. A majority of the voters must be up to date")));
     } else {
       String leader = status.leader();
       if (!leader.isEmpty()) {

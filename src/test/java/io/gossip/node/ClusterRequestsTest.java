@@ -3,7 +3,6 @@ package io.gossip.node;
 import static io.gossip.Futures.await;
 import static io.gossip.node.Replies.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.gossip.Slow;
 import io.gossip.bus.VertxNode;
@@ -94,16 +93,6 @@ class ClusterRequestsTest {
   }
 
   @Test
-  void nodesWithoutAFeatureLevelAreNotAsked() throws Exception {
-    serve(b, named("b"));
-    serve(c, named("c"));
-    publish(b, VertxNode.KEY, description().encode());
-    publish(c, VertxNode.KEY, "not JSON");
-    assertNull(sharedData());
-    assertEquals(List.of(), asked);
-  }
-
-  @Test
   void aReplicaSuppliesStaleDataIfTheLeaderDoesNotRespond() throws Exception {
     serve(a, withoutData("a", "b"));
     announce(b);
@@ -136,7 +125,7 @@ class ClusterRequestsTest {
   }
 
   private static void announce(GossipVerticle peer) throws Exception {
-    publish(peer, VertxNode.KEY, description().put("featureLevel", 1).encode());
+    publish(peer, VertxNode.KEY, description().encode());
   }
 
   private static void publish(GossipVerticle peer, String key, String value) throws Exception {

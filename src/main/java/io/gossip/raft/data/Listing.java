@@ -10,12 +10,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads a map page by page.
- *
- * <p>The paging parameters use fields of {@code ENTRIES} that older nodes leave at zero and ignore.
- * An older leader returns the whole map as the last page, so keys may repeat across pages.
- */
+/** Reads a map page by page. */
 public final class Listing {
   private static final int PAGE_BYTES = 256 * 1024;
   private static final int ENTRY_OVERHEAD = 32;

@@ -40,7 +40,7 @@ public final class WriteBatches {
    */
   public WriteBatches(Host host, Group group, Function<Operation, CompletableFuture<Object>> log) {
     this.host = host;
-    this.enabled = group.featureLevel() > 0;
+    this.enabled = group.fenceBase() > 0;
     this.log = log;
   }
 

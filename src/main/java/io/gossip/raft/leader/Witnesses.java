@@ -84,11 +84,8 @@ public final class Witnesses {
         : Knowledge.HEARSAY;
   }
 
-  /** Older voters answer no pings. */
   private boolean answered(GroupView view) {
-    return view.voterNodes().stream()
-        .anyMatch(
-            node -> routes.heardFrom(node) || (host.nodes().contains(node) && host.older(node)));
+    return view.voterNodes().stream().anyMatch(routes::heardFrom);
   }
 
   /** Whether this node should ping the voters, because none has shown yet that it knows it. */

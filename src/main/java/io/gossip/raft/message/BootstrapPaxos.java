@@ -147,7 +147,7 @@ public final class BootstrapPaxos {
   public @Nullable List<String> agreed(List<String> nodes, long now) {
     List<String> all = nodes.stream().filter(agree::contains).toList();
     boolean enough = all.size() > nodes.size() / 2 && enough(all);
-    // Every node must be heard first: any of them may hold the data, or run an older version.
+    // Every node must be heard first, because any of them may hold the data.
     boolean waits = proposal == null && all.size() < nodes.size();
     return enough && asks(now) && !waits ? all : null;
   }

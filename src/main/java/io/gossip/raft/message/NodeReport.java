@@ -124,7 +124,7 @@ public record NodeReport(
     }
   }
 
-  /** Returns {@code null} at the end of the input, because older nodes send no report. */
+  /** Returns {@code null} at the end of the input. */
   public static @Nullable NodeReport readTrailing(ByteReader in) {
     if (!in.more()) {
       return null;

@@ -25,7 +25,7 @@ public final class Outbox {
   public static final int MAX_BACKLOG_BYTES = 1024 * 1024;
   private static final long POLL_MILLIS = 5;
 
-  // Without a receipt in time a message counts as lost. Older nodes send no receipts.
+  // Without a receipt in time a message counts as lost.
   private static final long RECEIPT_MILLIS = 200;
   private static final long MAX_RECEIPT_MILLIS = 10_000;
   private static final long MIN_BYTES_PER_MILLI = 2_000;

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param succession 1, plus the number of recoveries that have led to it
  * @param nodes how many nodes agreed to create it, plus the restarts of a sole voter since then
- * @param origin the {@link #fenceBase}; or the founding time in epoch milliseconds, if a node that
- *     does not support fence bases took part in the founding
+ * @param origin the {@link #fenceBase}; or the founding time in epoch milliseconds, in a stored
+ *     group that a node of release 0.2.0 helped to found
  * @param founder id of the node that proposed it
  * @param first nodes of the first voters
  * @param dataId the origin of the group in which its data started empty
@@ -32,7 +32,7 @@ public record Group(
   /** Above any time in milliseconds, and below the current time in microseconds. */
   private static final long MIN_FENCE_BASE = 100_000_000_000_000L;
 
-  /** Older nodes need the encoding unchanged, so an inherited data ID follows the founder's id. */
+  /** The stored encoding has no field for an inherited data ID, so it follows the founder's id. */
   private static final Pattern WITH_DATA_ID = Pattern.compile("(.*)/(\\d{1,18})", Pattern.DOTALL);
 
   /** A group that starts empty. */
@@ -59,11 +59,6 @@ public record Group(
    */
   public long fenceBase() {
     return origin >= MIN_FENCE_BASE ? origin : 0;
-  }
-
-  /** The level that its replicas need. Older ones would ignore the fence base. */
-  public int featureLevel() {
-    return fenceBase() > 0 ? 1 : 0;
   }
 
   @Override

@@ -309,7 +309,7 @@ public final class Operation {
     return first;
   }
 
-  /** A {@code TIME} entry that stores the size of the group. Older releases ignore its key. */
+  /** A {@code TIME} entry that stores the size of the group in its key. */
   public static Operation recordGroupSize(GroupSize size) {
     return of(Kind.TIME, GROUP_SIZE, size.encode());
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param holders the nodes that have a copy: the leader, and then the others in order
  * @param data the most advanced copy; {@code null} while that is not known
  * @param settled whether the reports are complete enough to compare the data
- * @param unreported whether only older nodes follow it, which send no reports
+ * @param unreported whether no node has reported on it yet, because it has just been created
  */
 public record DataSet(
     GroupView view,

@@ -3,17 +3,18 @@ package io.gossip.integration.cluster.eventbus;
 import io.gossip.bus.VertxNode;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
-import io.gossip.raft.Consensus;
 
 /** Advertises the feature level inside a node's description, so that both arrive together. */
 public final class FeatureLevel {
+  /** The version of the Raft control protocol. A node of 0.8.0 needs it to cooperate fully. */
+  public static final int CURRENT = 2;
+
   private static final String FIELD = VertxNode.FEATURE_LEVEL;
 
   private FeatureLevel() {}
 
   public static Bytes addTo(Bytes description) {
-    return Bytes.ofText(
-        JsonFormat.text(JsonFormat.object(description.text()).put(FIELD, Consensus.FEATURE_LEVEL)));
+    return Bytes.ofText(JsonFormat.text(JsonFormat.object(description.text()).put(FIELD, CURRENT)));
   }
 
   static int of(Bytes description) {
