@@ -26,6 +26,7 @@ public final class PeerProblems {
   public static final String EVENTS_MISSED = "events-missed";
   public static final String RETIRED_KEY = "retired-key";
   public static final String VERTX_MODULES = "vertx-modules";
+  public static final String OUTDATED_NODE = "outdated-node";
   public static final String STATE_QUOTA = "state-quota";
   public static final String VALUES_AT_RISK = "values-at-risk";
 
@@ -78,6 +79,7 @@ public final class PeerProblems {
           entry(Condition.SIGNING_KEY, warning("A member has a new signing key")),
           entry(PREVIOUS_CLUSTER, warning("This peer has rejoined its previous cluster")),
           entry(LEFT_BEHIND, warning("This peer has left running members behind")),
+          entry(OUTDATED_NODE, critical("An outdated node stops shared data", "")),
           entry(VERTX_MODULES, warning("Incompatible Vert.x modules")),
           entry(
               STOPPING,

@@ -53,6 +53,7 @@ final class CatchUpRule {
           PeerProblems.SERVING_ALONE,
           PeerProblems.RETIRED_KEY,
           PeerProblems.VERTX_MODULES,
+          PeerProblems.OUTDATED_NODE,
           DataProblems.DISK_FAILED);
 
   private record Reported(String member, String id) {}

@@ -64,7 +64,7 @@ final class RaftAdmin implements SharedDataAdmin {
     if (consensus == null || view == null) {
       String cause =
           Objects.requireNonNullElse(
-              host.storageProblem(), "no map, lock or counter has been used in this cluster");
+              host.obstacle(), "no map, lock or counter has been used in this cluster");
       return Future.failedFuture(FailureCode.CONFLICT.failure(CANNOT_SAVE + cause));
     }
     return Future.fromCompletionStage(

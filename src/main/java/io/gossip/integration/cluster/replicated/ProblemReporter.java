@@ -54,7 +54,7 @@ public final class ProblemReporter {
             monitoring.report(
                 Scope.DATA,
                 () -> report.problems().stream().filter(this::lasts).map(this::withCause).toList()),
-            monitoring.report(Scope.LOCAL, host::storageProblems));
+            monitoring.report(Scope.LOCAL, host::problems));
     peer.every(CHECK_MILLIS, CHECK_MILLIS, this::check);
     if (host.directory() != null) {
       peer.every(1, DISK_MILLIS, this::measureDisk);

@@ -122,7 +122,7 @@ public final class RaftAgreement implements Agreement {
     peer.run(
         () ->
             Later.then(
-                action.apply(host.consensus()),
+                action.apply(host.serving()),
                 (result, cause) -> done.complete(result, cause == null ? null : unwrap(cause))),
         done::tryFail);
     return done.future();

@@ -1,0 +1,130 @@
+package io.gossip.integration.cluster;
+
+import static io.gossip.Futures.await;
+import static io.gossip.Futures.within;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossip.Slow;
+import io.gossip.bus.ClusterMessage;
+import io.gossip.bus.MessageHeard;
+import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.ProblemJson;
+import io.gossip.harness.Poll;
+import io.gossip.integration.cluster.DataMembers.Member;
+import io.gossip.member.Bytes;
+import io.gossip.member.MemberEvent;
+import io.gossip.member.PeerProblems;
+import io.gossip.member.Problem;
+import io.gossip.node.GossipVerticle;
+import io.gossip.node.NodeListener;
+import io.gossip.raft.message.ControlMessage;
+import io.gossip.raft.message.Fragments;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.Lock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A plain peer stands in for a node of 0.2.0 (level 0) or 0.3.0 (level 1). */
+@Timeout(120)
+@Slow
+class OutdatedNodeTest {
+  private static final Poll POLL = new Poll(Duration.ofSeconds(30), 20);
+  private static final String REFUSAL = "a release before 0.4.0 run: old";
+
+  private final DataMembers members = new DataMembers();
+  private final AtomicInteger raftMessages = new AtomicInteger();
+
+  @AfterEach
+  void close() {
+    members.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aNodeThatJoinsOneIsNotReadyAndRefusesCallsUntilItHasLeft(int level) throws Exception {
+    GossipVerticle old = startOld(level);
+    Member member = members.start(members.inMemory(1));
+
+    awaitFinding(member);
+    assertThat(member.stats().getString("notReady")).isNotEmpty();
+    assertThatThrownBy(member::increment)
+        .hasMessageContainingAll(REFUSAL, "upgrade all nodes to 0.8.0 first");
+
+    await(old.node().leave());
+    POLL.untilEqual("the end of the finding", List.of(), () -> findings(member));
+    assertThat(member.increment()).isEqualTo(1);
+  }
+
+  @Test
+  void aWorkingClusterPausesAndKeepsItsDataAndReleases() throws Exception {
+    Member a = members.start(members.inMemory(2));
+    Member b = members.start(members.inMemory(2));
+    assertThat(List.of(a.increment(), b.increment())).containsExactly(1L, 2L);
+    Lock lock = within(30, b.data().getLock("l"));
+
+    GossipVerticle old = startOld(1);
+    awaitFinding(a);
+    awaitFinding(b);
+    lock.release();
+    raftMessages.set(0);
+    // A node that takes part responds to this message with its view.
+    for (var part : Fragments.of(new ControlMessage.GroupWanted().encode("old@1"), 1)) {
+      await(old.node().commands().message(ClusterMessage.payload(part.done()), "node-2"));
+    }
+    assertThatThrownBy(a::increment).hasMessageContaining(REFUSAL);
+    assertThatThrownBy(b::increment).hasMessageContaining(REFUSAL);
+
+    await(old.node().leave());
+    assertThat(raftMessages).hasValue(0);
+    for (Member member : List.of(a, b)) {
+      POLL.untilEqual("the end of the finding", List.of(), () -> findings(member));
+    }
+    assertThat(List.of(a.increment(), b.increment())).containsExactly(3L, 4L);
+    within(30, a.data().getLock("l"));
+  }
+
+  private GossipVerticle startOld(int level) throws Exception {
+    NodeListener counter =
+        new NodeListener() {
+          @Override
+          public void changed(MemberEvent event) {}
+
+          @Override
+          public void delivered(MessageHeard message) {
+            raftMessages.incrementAndGet();
+          }
+        };
+    GossipVerticle old =
+        new GossipVerticle(
+            members.managers.withoutRaft().getGossip().setName("old"), List.of(counter));
+    await(members.vertx().deployVerticle(old));
+    JsonObject description = JsonObject.of("run", "1", "host", "127.0.0.1");
+    description.put("port", old.node().actualPort()).put("eventBus", false);
+    if (level > 0) {
+      description.put(VertxNode.FEATURE_LEVEL, level);
+    }
+    await(old.node().state().setAll(Map.of(VertxNode.KEY, Bytes.ofText(description.encode()))));
+    return old;
+  }
+
+  private static void awaitFinding(Member member) throws Exception {
+    POLL.untilEqual("the finding", List.of(List.of("old")), () -> findings(member));
+  }
+
+  /** The members that each critical finding about outdated nodes names. */
+  private static List<List<String>> findings(Member member) throws TimeoutException {
+    return ProblemJson.in(member.stats(), ProblemJson.OWN).stream()
+        .filter(each -> each.code().equals(PeerProblems.OUTDATED_NODE) && each.critical())
+        .map(Problem::members)
+        .toList();
+  }
+}
