@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Requests whose two directions are each one direct message with a JSON body, as releases without
- * request links understand them. Nothing is sent twice. Used on the node's context only.
+ * Requests whose two directions are each one direct message with a JSON body. Release 0.8.0 serves
+ * its status and recoveries only in this way. Nothing is sent twice. Used on the node's context
+ * only.
  */
 @NullMarked
 abstract class MessageRequests implements NodeListener {

@@ -36,10 +36,7 @@ record CallMessage(Type type, long id, int number, String endpoint, Bytes body) 
     FAILURE(2),
     NOT_DELIVERED(3),
     PING(4),
-    /**
-     * Sent once everything before the ping has been dispatched. It has the ping's ID, or 0 from
-     * releases up to 0.5.0, which do not send {@link CallMessage#PROGRESS}.
-     */
+    /** Sent once everything before the ping has been dispatched. It has the ping's ID. */
     PONG(5),
     /** The receiver dispatches no request with a higher ID. */
     CLOSING(6);

@@ -148,7 +148,6 @@ public final class OutboundLinks {
       acknowledged((byte) 0);
     }
 
-    /** Older peers acknowledge with a zero, so the number is not compared. */
     @Override
     public void acknowledged(byte messages) {
       failing.remove(route);
