@@ -15,11 +15,9 @@ public record Batch(long from, long to, long epoch, long number, List<KeyedMessa
    * The response to a batch.
    *
    * @param epoch the receiver's epoch
-   * @param time the receiver's monotonic clock; {@link #NO_TIME} from release 0.4.0
+   * @param time the receiver's monotonic clock
    */
-  public record Ack(Verdict verdict, long epoch, long time) {
-    public static final long NO_TIME = Long.MIN_VALUE;
-  }
+  public record Ack(Verdict verdict, long epoch, long time) {}
 
   /** What the receiver did with a batch. The order is part of the wire format. */
   public enum Verdict {

@@ -59,7 +59,7 @@ final class Handover {
 
   /** Asks the servers that may hold a claimed key to release it at once. */
   void hurry(String key) {
-    holdersOf(key).filter(Peer::modern).forEach(holder -> holder.send(new Hurry(key)));
+    holdersOf(key).filter(Peer::hasAcknowledged).forEach(holder -> holder.send(new Hurry(key)));
   }
 
   void cancel(String key) {

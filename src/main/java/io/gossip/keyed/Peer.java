@@ -129,8 +129,8 @@ final class Peer {
     channel.add(message);
   }
 
-  /** Whether it is known to understand the message types that release 0.4.0 lacks. */
-  boolean modern() {
+  /** Whether it has acknowledged a batch. */
+  boolean hasAcknowledged() {
     return clock.known();
   }
 

@@ -86,7 +86,7 @@ final class Peers {
   List<String> relays(Peer to) {
     Set<String> names = new LinkedHashSet<>();
     for (Peer peer : live.values()) {
-      if (peer.connected && peer.modern() && peer.channel.route.via() == null) {
+      if (peer.connected && peer.hasAcknowledged() && peer.channel.route.via() == null) {
         names.add(peer.status.member());
       }
     }

@@ -16,7 +16,7 @@ final class RemoteClock {
   private long offset;
   private long measuredAt;
 
-  /** False for release 0.4.0, which states no time and knows only the message types 1 to 10. */
+  /** False until the first acknowledgement. */
   boolean known() {
     return known;
   }

@@ -246,7 +246,10 @@ final class Router {
     Peer server = call.flow.target;
     List<Long> waiters = caller.waiters();
     boolean due = now - call.reportedAt >= CYCLE_MILLIS || waiters.size() != call.reportedWaiters;
-    if (due && now - call.started >= CYCLE_MILLIS && call.attempt != 0 && server.modern()) {
+    if (due
+        && now - call.started >= CYCLE_MILLIS
+        && call.attempt != 0
+        && server.hasAcknowledged()) {
       call.reportedAt = now;
       call.reportedWaiters = waiters.size();
       List<Long> tasks = new ArrayList<>(waiters);
@@ -258,7 +261,7 @@ final class Router {
   }
 
   private static void hurryIfUrgent(Call call) {
-    if (call.caller != null && call.caller.urgent() && call.flow.target.modern()) {
+    if (call.caller != null && call.caller.urgent() && call.flow.target.hasAcknowledged()) {
       call.flow.target.send(new Hurry(call.flow.key));
     }
   }

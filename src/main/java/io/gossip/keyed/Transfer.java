@@ -1,6 +1,5 @@
 package io.gossip.keyed;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt to send a batch to a member. */
@@ -11,7 +10,7 @@ public final class Transfer {
     UNKNOWN,
     /** The batch has not arrived and never will. */
     NOT_DELIVERED,
-    /** The member runs a release without keyed services. */
+    /** The member has no request links or no keyed services. */
     UNSUPPORTED
   }
 
@@ -33,16 +32,6 @@ public final class Transfer {
   static Transfer of(long now, long from, Peer peer, @Nullable String via) {
     return new Transfer(
         now, peer, via, peer.channel.transmit(now, from, peer.status.session(), peer.clock));
-  }
-
-  /** Returns an empty batch with the number 0, which only asks whether the session still exists. */
-  static Transfer probe(long now, long from, Peer peer) {
-    return new Transfer(
-        now, peer, null, new Batch(from, peer.status.session(), peer.channel.epoch, 0, List.of()));
-  }
-
-  boolean isProbe() {
-    return batch.number() == 0;
   }
 
   public String member() {

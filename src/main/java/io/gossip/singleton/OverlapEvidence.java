@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  * @param overlaps those of the instance that has ended
  */
 public record OverlapEvidence(OptionalLong ended, List<Outlived> outlived, List<Overlap> overlaps) {
-  /** The evidence of a member that has had no instance, or runs release 0.5.0 or earlier. */
+  /** The evidence of a member that has had no instance. */
   public static final OverlapEvidence NONE =
       new OverlapEvidence(OptionalLong.empty(), List.of(), List.of());
 

@@ -174,23 +174,6 @@ class KeyedRequestsTest {
     assertEquals("a", quiet.outcome());
   }
 
-  @Test
-  void aMemberOfTheLastReleaseIsSentOnlyWhatItKnows() {
-    Node old = cluster.start("old", PLAIN);
-    forwardAfter(1_000);
-    String ofOld = keysOf("old", 1, "a", "b", "old").get(0);
-    a.request(keysOf("a", 1, "a", "b", "old").get(0), ofOld, 30_000);
-    cluster.run(3_000);
-    assertEquals(List.of("old"), nestedOutcomes());
-
-    cluster.pause(old);
-    a.request(ofOld);
-    cluster.run(2_000);
-    cluster.heal(old);
-    cluster.run(2_000);
-    assertEquals(1, cluster.count("old release " + ofOld + " SUPERSEDED"));
-  }
-
   /** Returns the time until the member may leave. */
   private long leave(Node node, List<KeyedMember> services) {
     long start = cluster.time.now();

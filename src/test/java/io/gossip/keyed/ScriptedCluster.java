@@ -238,9 +238,6 @@ final class ScriptedCluster {
     /** Runs the functions one at a time, like a worker verticle, unless it is null. */
     @Nullable Store thread;
 
-    /** A member named "old" answers as release 0.4.0 does, and rejects what that rejects. */
-    private final boolean old;
-
     private final long clockOffset = 1_000_000L * nodes.size();
     private final Set<String> instances = new HashSet<>();
     private final List<Runnable> backlog = new ArrayList<>();
@@ -250,7 +247,6 @@ final class ScriptedCluster {
 
     private Node(String name) {
       this.name = name;
-      this.old = name.equals("old");
       this.member = new KeyedMember("s", PLAIN, this);
     }
 
@@ -375,25 +371,12 @@ final class ScriptedCluster {
       to.after(
           1,
           () -> {
-            Bytes ack = to.receive(name, payload);
+            Bytes ack = to.member.receive(name, payload);
             if (!late[0]) {
               cancelTimeout.run();
               after(1, () -> response.accept(ack));
             }
           });
-    }
-
-    private Bytes receive(String from, Bytes payload) {
-      if (!old) {
-        return member.receive(from, payload);
-      }
-      for (KeyedMessage message : BatchCodec.decodeBatch(payload).messages()) {
-        Bytes alone = BatchCodec.encode(new Batch(0, 0, 0, 0, List.of(message)));
-        if (alone.at(1 + 4 * Long.BYTES) > 10) {
-          throw new AssertionError("release 0.4.0 cannot decode " + message);
-        }
-      }
-      return member.receive(from, payload).slice(0, 2 + Long.BYTES);
     }
 
     @Override

@@ -236,7 +236,7 @@ class ServiceActivityTest {
   @Test
   void aServerThatDoesNotRespondStaysListedWithoutFigures() throws Exception {
     GossipVerticle viewer = peers.start("viewer");
-    // A bare node lacks the endpoint, like a member of release 0.4.0.
+    // A bare node lacks the endpoint.
     GossipNode old =
         LoopbackPeers.node(
             peers.vertx(),

@@ -27,7 +27,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ServicesEndpoint implements MemberCalls.Endpoint {
-  /** The name of the endpoint. Members of release 0.4.0 do not have it. */
+  /** The name of the endpoint. */
   public static final String ENDPOINT = "services";
 
   /** The number of busiest keys in a response. */

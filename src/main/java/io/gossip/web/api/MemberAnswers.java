@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The responses of the members' {@link ServicesEndpoint} to one question.
  *
- * @param silent the members that are unreachable, too slow or too old to respond
+ * @param silent the members that are unreachable or too slow
  */
 @NullMarked
 record MemberAnswers(SortedMap<String, JsonObject> byMember, List<String> silent) {
