@@ -36,7 +36,7 @@ final class BusHealth {
   /**
    * Another node that is present and not closing.
    *
-   * @param probeable whether its release responds to probes
+   * @param probeable whether a probe can tell anything about it
    */
   record Other(boolean probeable, boolean suspect, BusReport report) {}
 

@@ -18,7 +18,7 @@ final class BusReadiness {
     READY,
     /** Has passed, but is probably the reason if a new node cannot reach it. */
     FAULTY,
-    /** Runs an earlier release, or has not reported yet. */
+    /** Has not reported yet. */
     UNKNOWN
   }
 

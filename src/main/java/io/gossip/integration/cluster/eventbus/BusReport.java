@@ -6,11 +6,12 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * What a node tells the others about its event bus, in the state key {@link #KEY}.
  *
- * @param node the id of the reporting node; empty for releases up to 0.4.0
+ * @param node the id of the reporting node
  * @param unreachable the ids of the nodes whose probes keep failing
  * @param failed the ids of the running nodes to which a test connection has failed
  * @param closed those among them whose port accepts no connection
@@ -28,7 +29,7 @@ record BusReport(
 
   /** A member that has restarted may still have the report of its previous run. */
   BusReport orNoneUnlessBy(String id) {
-    return node.isEmpty() || node.equals(id) ? this : NONE;
+    return node.equals(id) ? this : NONE;
   }
 
   Bytes toBytes() {
@@ -43,22 +44,21 @@ record BusReport(
   }
 
   /**
-   * Decodes a value. Releases up to 0.4.0 write only {@code nodes}, and only for closed ports.
+   * Decodes a value.
    *
    * @throws RuntimeException if the value is malformed
    */
   static BusReport of(Bytes value) {
     JsonObject json = JsonFormat.object(value.text());
-    JsonArray nodes = json.getJsonArray("nodes");
     return new BusReport(
-        json.getString("node", ""),
+        Objects.requireNonNull(json.getString("node")),
         Arrays.stream(BusReadiness.Status.values())
             .filter(status -> status.name().equals(json.getString("status")))
             .findAny()
             .orElse(BusReadiness.Status.UNKNOWN),
-        texts(nodes),
-        texts(json.getJsonArray("failed", nodes)),
-        texts(json.getJsonArray("closed", nodes)));
+        texts(json.getJsonArray("nodes")),
+        texts(json.getJsonArray("failed")),
+        texts(json.getJsonArray("closed")));
   }
 
   private static List<String> texts(JsonArray array) {

@@ -8,7 +8,6 @@ import io.gossip.LongSimulation;
 import io.gossip.calls.CallRecorder;
 import io.gossip.integration.cluster.eventbus.BusReadiness.Status;
 import io.gossip.integration.cluster.eventbus.Diagnosis.Cause;
-import io.gossip.member.Bytes;
 import io.gossip.member.Problem;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,7 +42,6 @@ class BusHealthTest {
     boolean dropsProbes;
     boolean paused;
     boolean suspect;
-    boolean oldRelease;
     boolean selfProbePending;
 
     Node(String name) {
@@ -108,7 +106,7 @@ class BusHealthTest {
     for (int i = 0; i < seconds; i++) {
       now += 1_000;
       Collections.shuffle(nodes, random);
-      nodes.stream().filter(node -> !node.paused && !node.oldRelease).forEach(Node::round);
+      nodes.stream().filter(node -> !node.paused).forEach(Node::round);
     }
   }
 
@@ -344,19 +342,6 @@ class BusHealthTest {
     Node replacement = new Node("new");
     run(10);
     assertTrue(replacement.ready());
-  }
-
-  @Test
-  void nodeBesideAnEarlierReleaseIsReadyAndUnderstandsItsReport() {
-    Node old = new Node("old");
-    old.oldRelease = true;
-    Node node = new Node("new");
-    node.portClosed = true;
-    old.report = BusReport.of(Bytes.ofText("{\"nodes\":[\"new@1\"]}"));
-    run(30);
-    assertTrue(node.ready());
-    assertEquals(List.of("event-bus-port[old]"), node.codes());
-    assertTrue(node.problems.get(0).advice().startsWith("Allow TCP"));
   }
 
   @Test

@@ -64,7 +64,7 @@ class NodeReachabilityTest {
   }
 
   @Test
-  void nodeOfAnEarlierReleaseIsUsedAsSoonAsGossipReachesIt() {
+  void nodeWithoutProbesIsUsedAsSoonAsGossipReachesIt() {
     nodes.suspected("old@1");
     assertEquals(Set.of("old@1"), avoided());
     nodes.failed("old@1");
