@@ -23,7 +23,7 @@ public final class ConditionJson {
         : stats.put(FIELD, new JsonArray(conditions.stream().map(ConditionJson::encode).toList()));
   }
 
-  /** Empty for peers of earlier releases. */
+  /** Empty if the field is missing. */
   public static List<Condition> of(JsonObject stats) {
     return stats.getJsonArray(FIELD, new JsonArray()).stream()
         .map(each -> decode(Fields.of(each)))

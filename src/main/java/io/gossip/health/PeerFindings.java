@@ -44,10 +44,7 @@ final class PeerFindings {
     this.seen = seen;
     this.stats = seen.stats();
     this.expected = expected;
-    this.own =
-        stats.containsKey(ProblemJson.OWN)
-            ? ProblemJson.in(stats, ProblemJson.OWN)
-            : EarlierStats.problems(stats);
+    this.own = ProblemJson.in(stats, ProblemJson.OWN);
   }
 
   /** A peer that has left receives no updates, so it has nothing else to report. */

@@ -110,7 +110,7 @@ final class SharedDataFindings {
     if (!unreachable) {
       causes.add(
           idle.isEmpty()
-              ? Words.sentence(report.getString("cause", EarlierStats.cause(report)))
+              ? Words.sentence(cause(report))
               : Sentence.of("The " + Words.choose(idle.size(), "voter ", "voters "))
                   .members(idle)
                   .words(Words.choose(idle.size(), " is running but does", " are running but do"))
@@ -128,13 +128,17 @@ final class SharedDataFindings {
             0));
   }
 
+  /** A report without a cause has it as the first sentence of its reason, before the remedy. */
+  private static String cause(JsonObject report) {
+    return report.getString("cause", report.getString("reason", "").split("\\. ", 2)[0]);
+  }
+
   private String quorumAdvice(JsonObject report, List<String> missing, boolean unreachable) {
     if (conflict.isPresent()) {
       return "Resolve the data conflict first.";
     }
     String check =
         unreachable ? "" : "Check the logs, CPU load, disks and links of the running voters. ";
-    // Reports of earlier releases do not state the mode.
     if (report.getBoolean("durable", false)
         || object(stats, "voting").getBoolean("durable", false)) {
       if (missing.isEmpty()) {

@@ -3,7 +3,6 @@ package io.gossip.member;
 import static java.util.Map.entry;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,11 +39,9 @@ public final class PeerProblems {
    * What a code adds to its line.
    *
    * @param effect a sentence that follows the observation; may be empty
-   * @param advised whether the last sentence of the line is the advice
    * @param advice the advice if the line has none; may be empty
    */
-  private record Kind(
-      String title, boolean critical, String effect, boolean advised, String advice) {}
+  private record Kind(String title, boolean critical, String effect, String advice) {}
 
   private static final Map<String, Kind> KINDS =
       Map.ofEntries(
@@ -132,7 +129,7 @@ public final class PeerProblems {
   private PeerProblems() {}
 
   private static Kind critical(String title, String advice) {
-    return new Kind(title, true, "", false, advice);
+    return new Kind(title, true, "", advice);
   }
 
   private static Kind warning(String title) {
@@ -140,11 +137,11 @@ public final class PeerProblems {
   }
 
   private static Kind warning(String title, String advice) {
-    return new Kind(title, false, "", false, advice);
+    return new Kind(title, false, "", advice);
   }
 
   private static Kind path(String title, String effect) {
-    return new Kind(title, false, effect, true, "");
+    return new Kind(title, false, effect, "");
   }
 
   /** Whether a problem belongs to routine work. It is logged as information and raises no alert. */
@@ -194,34 +191,5 @@ public final class PeerProblems {
     return problem
         .withText(kind.effect.isEmpty() ? problem.text() : problem.text() + ". " + kind.effect)
         .withAdvice((problem.advice() + " " + kind.advice).strip());
-  }
-
-  /**
-   * Parses a condition of an earlier release. Without a known code, its first clause is the title.
-   */
-  public static Problem of(Condition condition) {
-    Kind kind = KINDS.get(condition.code());
-    String text = condition.text();
-    if (kind == null) {
-      String[] parts = text.split("[.:] ", 2);
-      String title = parts[0].replaceFirst("\\.$", "");
-      int first = Math.min(1, title.length());
-      kind = warning(title.substring(0, first).toUpperCase(Locale.ROOT) + title.substring(first));
-      text = parts.length > 1 ? parts[1] : "";
-    }
-    int end = kind.advised ? text.lastIndexOf(". ") : -1;
-    String advice = end < 0 ? "" : text.substring(end + 2) + ".";
-    text = end < 0 ? text : text.substring(0, end);
-    return complete(
-            new Problem(
-                condition.code(),
-                "",
-                kind.critical,
-                kind.title,
-                text,
-                advice,
-                condition.members(),
-                0))
-        .withSince(condition.since());
   }
 }

@@ -70,7 +70,6 @@ class FindingCodesTest {
     assertThat(codes.computing)
         .as("pass a constant as the code, so that this test can check it")
         .containsExactly(
-            "io/gossip/bus/ConditionJson",
             "io/gossip/bus/internal/ProblemJson",
             "io/gossip/health/Finding",
             "io/gossip/health/FindingNote");

@@ -9,10 +9,10 @@ import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.SampleMembers;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.SharedDataConflict;
-import io.gossip.member.Condition;
 import io.gossip.member.Member;
 import io.gossip.member.MemberDetails;
 import io.gossip.member.MemberState;
+import io.gossip.member.PeerProblems;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -124,9 +124,7 @@ class HealthTest {
     "seed, warning"
   })
   void eachConditionIsOneFinding(String code, String severity) {
-    ConditionJson.addTo(
-        stats.put("problems", new JsonArray().add("text")),
-        List.of(new Condition(code, "text", List.of(), 0)));
+    ConditionJson.addProblems(stats, List.of(PeerProblems.of(code, "text")));
     assertEquals(List.of(severity + " " + code), findings());
   }
 
@@ -134,7 +132,11 @@ class HealthTest {
   void quorumLossComesFirstAndNoProblemIsDropped() {
     members.add(member("c", MemberState.DEAD));
     stats.put("storage", new JsonObject().put("problem", "disk full"));
-    stats.put("problems", new JsonArray().add("store: disk full").add("something new"));
+    ConditionJson.addProblems(
+        stats,
+        List.of(
+            PeerProblems.of(PeerProblems.STORAGE, "store: disk full"),
+            PeerProblems.other("Something new", "", "")));
     new QuorumLoss("b", List.of("b", "c"), List.of("c"), "too few voters").addTo(stats);
     assertEquals(
         List.of("critical quorum", "critical failed", "warning storage", "warning problem"),

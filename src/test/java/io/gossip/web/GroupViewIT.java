@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
+import io.gossip.bus.ConditionJson;
 import io.gossip.bus.Schemas;
+import io.gossip.member.Condition;
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.member.PeerProblems;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -43,15 +46,17 @@ class GroupViewIT extends NineOnThePage {
   @Test
   void aPeerThatIsCutOffOrHasLeftIsNeverShownAsWell() {
     String problem = "none of 8 other members has answered for 4 s: this host may be cut off";
-    JsonObject stats = stats(List.of()).put("problems", new JsonArray().add(problem));
+    JsonObject stats =
+        ConditionJson.addProblems(
+            stats(List.of()), List.of(PeerProblems.of(Condition.ISOLATED, problem)));
     stats.getJsonObject("agreement").put("agreed", false).put("why", problem);
     Schemas.assertValid("stats", stats);
     peer.stats(stats);
     look.at("");
-    assertThat(finding("problem")).containsText("N" + problem.substring(1) + ".");
-    assertThat(finding("problem")).containsText("Check another member before acting");
+    assertThat(finding("isolated")).containsText("N" + problem.substring(1) + ".");
+    assertThat(finding("isolated")).containsText("Check another member before acting");
     assertThat(look.find(".link-button")).hasClass(Pattern.compile("troubled"));
-    assertThat(look.find(".verdict")).hasText("This peer's view may be wrong");
+    assertThat(look.find(".verdict")).hasText("This peer is isolated");
     assertThat(look.find(".health.tone-alive")).hasCount(0);
     look.isAccessible();
     look.shots("cut-off");

@@ -27,7 +27,7 @@ public final class ProblemJson {
   }
 
   /**
-   * Reads the field, which earlier releases lack. Ignores unknown fields of a problem.
+   * Reads the field, which may be missing. Ignores unknown fields of a problem.
    *
    * @throws ClassCastException if a field is missing or has the wrong type
    */

@@ -75,12 +75,6 @@ class RecordedFindingsTest {
     assertEquals(recorded.getJsonObject("stats"), stats);
   }
 
-  @ParameterizedTest
-  @MethodSource("recorded")
-  void theStatisticsOfAnEarlierAgentGiveTheSameFindings(JsonObject recorded) {
-    assertFindings(recorded, recorded.getJsonObject("stats"));
-  }
-
   /**
    * A sentence may have moved from the text to the advice, and missing advice may have been added.
    */
