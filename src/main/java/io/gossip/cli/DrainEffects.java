@@ -28,9 +28,7 @@ final class DrainEffects {
     }
     JsonObject drain = services.getJsonObject("drain");
     if (drain == null) {
-      return services.getJsonObject("keyed", JsonObject.of()).getInteger("total", 0) == 0
-          ? List.of()
-          : List.of(UNKNOWN + "the agent runs an earlier release");
+      return List.of();
     }
     List<String> lines = new ArrayList<>();
     names(drain, "moving")

@@ -3,8 +3,11 @@ package io.gossip.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.health.Health;
+import io.gossip.health.Observation;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -116,7 +119,8 @@ class StateCommandTest {
             + "\"tags\":{},\"self\":true,\"dialect\":\"serf\"}],\"run\":\"r\",\"seq\":1}");
     JsonObject info = new JsonObject(run("gossipinfo", "--json").out());
     assertEquals("[::1]:7946", info.getJsonArray("peers").getJsonObject(0).getString("address"));
-    agent.lacks("health");
+    agent.answers(
+        "health", Health.of(Observation.of(1, List.of(), new JsonObject())).toJson().encode());
     assertTrue(run("top", "--once").out().contains(" [::1]:7946"));
     assertTrue(run("top", "--once", "--filter", "[::1]:7946").out().contains(" [::1]:7946"));
   }

@@ -37,7 +37,7 @@ public final class StubAgent implements AutoCloseable {
     return this;
   }
 
-  /** A path below the API that an earlier release does not have. */
+  /** A path below the API that gives status 404. */
   public StubAgent lacks(String path) {
     statuses.put("/api/v1/" + path, 404);
     return this;

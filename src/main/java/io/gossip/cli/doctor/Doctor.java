@@ -137,8 +137,8 @@ final class Doctor {
           "TCP works, but UDP pings get no response: " + udp.problem(),
           "Open UDP port "
               + peer.port()
-              + " in both directions if you can. Peers of release 0.5.0 or later use TCP instead;"
-              + " earlier releases and Serf need UDP.");
+              + " in both directions if you can. Members of vertx-gossip use TCP instead,"
+              + " but Serf needs UDP.");
     } else {
       findings.failed(
           UDP,

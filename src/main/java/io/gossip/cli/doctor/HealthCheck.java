@@ -36,10 +36,7 @@ final class HealthCheck {
   }
 
   void unavailable(String reason) {
-    findings.failed(
-        CHECK,
-        "cannot read the health report: " + reason,
-        "Check --web. Agents of earlier releases have no health report.");
+    findings.failed(CHECK, "cannot read the health report: " + reason, "Check --web.");
   }
 
   /** A member list alone can reveal problems, but cannot show that there are none. */
