@@ -75,7 +75,7 @@ function RaftNotices(raft, data) {
       ` ${leaving.length === 1 ? "is" : "are"} shutting down. Wait for the handover to finish before stopping other nodes.`) : null,
     !data ? Notice("stale", "No figures available", "No reachable node reported its copy of the maps, locks and counters.")
       : data.stale ? Notice("stale", "Figures may be out of date", "They come from the copy on ", Member(data.source),
-        raft.leader ? ", because the leader did not respond or runs an older version." : " and may not include the latest writes.") : null,
+        raft.leader ? ", because the leader did not respond." : " and may not include the latest writes.") : null,
   ];
 }
 
@@ -100,7 +100,7 @@ function BackendNotice(sharedData) {
     default:
       return [
         loss ? QuorumLost(loss.missing) : null,
-        Notice("stale", "Shared data status unknown", "The nodes did not respond or run an older version."),
+        Notice("stale", "Shared data status unknown", "The nodes did not respond."),
       ];
   }
 }

@@ -24,7 +24,7 @@ const ATTEMPTS_PER_INQUIRY = 3;
 const REQUESTS_TO_NOTICE = 10;
 
 /**
- * Who has responded. Both fields are empty for a proxy, the application or an earlier release.
+ * Who has responded. Both fields are empty for a proxy or the application.
  * @typedef {object} Responder
  * @property {string} name empty if the client may not read it
  * @property {string} server

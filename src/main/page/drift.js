@@ -15,7 +15,7 @@ onMemberChange(() => { drift.value = NONE; });
 
 async function ask() {
   if (!document.hidden && !link.paused) {
-    drift.value = { ...NONE, ...await get("drift").catch(() => NONE) }; // an older peer has no such answer
+    drift.value = { ...NONE, ...await get("drift").catch(() => NONE) };
   }
 }
 

@@ -43,22 +43,9 @@ const BESIDE = ["wall"];
 
 const VIEWS = ["table", "tiles", "shared"];
 
-/** Pages that were views of the list of members keep the address that they had. */
-const VIEW_PAGES = { tiles: "members", map: "map", latency: "latency", views: "views" };
-
-/** A URL with one of these and no page shows the member list, which earlier releases had on the overview. */
-const LIST_PARAMETERS = ["q", "state", "sort", "dir", "view", "columns"];
-
-const OVERVIEW = "overview"; // its name in such a URL
-
-const aboutList = (query) => LIST_PARAMETERS.some((key) => query.has(key));
-
 function pageOf(query) {
   const page = query.get("page");
-  if (page && (tabOf(page) || BESIDE.includes(page))) {
-    return page;
-  }
-  return page === OVERVIEW ? "" : VIEW_PAGES[query.get("view")] ?? (aboutList(query) ? "members" : "");
+  return page && (tabOf(page) || BESIDE.includes(page)) ? page : "";
 }
 
 const momentOf = (text) => /^\d{1,15}$/.test(text ?? "") ? Number(text) : 0;
@@ -140,7 +127,7 @@ watch(filter, () => {
   put("zones", joined(filter.zones), "");
   put("columns", joined(filter.columns), "");
   put("member", filter.member, "");
-  put("page", filter.page || (aboutList(query) ? OVERVIEW : ""), "");
+  put("page", filter.page, "");
   put("service", filter.service, "");
   put("at", filter.at, 0);
   put("from", filter.from, 0);

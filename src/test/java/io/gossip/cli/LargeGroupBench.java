@@ -89,7 +89,8 @@ class LargeGroupBench {
       page.locator(".pages a:text('Overview')").click();
       figures.put("changeMillis", changes(vertx, group, page));
       for (String view : List.of("table", "tiles", "map")) {
-        figures.put(view, scrolled(page, session, web.url() + "/?view=" + view));
+        String query = view.equals("map") ? "page=map" : "page=members&view=" + view;
+        figures.put(view, scrolled(page, session, web.url() + "/?" + query));
       }
       System.out.println(figures.encode());
     } finally {

@@ -124,7 +124,7 @@ class ActionsIT extends Operator {
                 .findFirst()
                 .orElseThrow();
     assertEquals(0.5, key.getJsonObject("value").getDouble("cpu"));
-    look.at("?view=latency");
+    look.at("?page=latency");
     List<String> pairs = lines(saved("round-trips", "CSV", "csv"));
     assertEquals(1 + 6, pairs.size());
     look.at("?page=events");

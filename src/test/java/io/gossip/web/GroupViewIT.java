@@ -183,7 +183,7 @@ class GroupViewIT extends NineOnThePage {
     peer.answers("state-list", keys());
     peer.happened(MemberEventType.SUSPECT, state("api-5", MemberState.SUSPECT), "no ack", 60);
     peer.happened(MemberEventType.ALIVE, state("api-5", MemberState.ALIVE), "refuted", 40);
-    look.at("?q=api");
+    look.at("?q=api&page=members");
     row("api-5").locator("a").click();
     assertThat(look.page).hasURL(Pattern.compile("\\?q=api&member=api-5&page=members$"));
     assertThat(look.page).hasTitle("api-5 · gossip");

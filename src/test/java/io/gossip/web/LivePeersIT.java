@@ -71,7 +71,7 @@ class LivePeersIT {
   private static void assertLinesOnTheMap(Page page, Site site) throws Exception {
     JsonObject told = site.get("/api/v1/members/store-1/watches").json();
     Dashboard.keep(page.context(), site.token());
-    page.navigate(site.verticle.url() + "/?view=map");
+    page.navigate(site.verticle.url() + "/?page=map");
     page.locator("li[data-member='store-1']").hover();
     assertThat(page.locator(".ties .tie.is-watched")).hasCount(2);
     assertThat(page.locator(".ties .tie.is-watches")).hasCount(2);

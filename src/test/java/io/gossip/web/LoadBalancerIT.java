@@ -285,7 +285,7 @@ class LoadBalancerIT extends InTheBrowser {
     assertEquals(1, attempts.get());
   }
 
-  /** Members of earlier releases also respond to requests that name another member. */
+  /** Behind a proxy that removes the header, a member responds to requests that name another. */
   @Test
   void responsesOfOtherMembersAreNeverShown() throws Exception {
     start("http-request del-header x-gossip-member");

@@ -25,15 +25,6 @@ import org.junit.jupiter.api.Timeout;
 /** Links into the served manual lead to a page and to an anchor that exists. */
 @Timeout(120)
 class ManualAddressesIT {
-  private static final String RELEASED =
-      """
-    bench choosing cli clustering comparison concepts contract dashboard deploy detection
-    diagnostics durability index keyed limits measuring memberlist memory operate options
-    ownership postgres production raft rest rumours security security-tests serf serf-pools
-    services shared-data signed simulator singletons speed start storage testing
-    troubleshooting tuning upgrading uses wire working\
-    """;
-
   private final Vertx vertx = Vertx.vertx();
   private final HttpClient http =
       HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
@@ -53,17 +44,6 @@ class ManualAddressesIT {
   @AfterEach
   void close() {
     vertx.close().await();
-  }
-
-  @Test
-  void eachReleasedPageLeadsToACurrentOne() throws Exception {
-    List<String> current =
-        Manual.pages().stream().map(page -> Manual.name(page) + ".html").toList();
-    for (String page : RELEASED.split("\\s+", -1)) {
-      URI target = get(docs.resolve(page + ".html")).uri();
-      assertTrue(current.contains(docs.relativize(target).getPath()), target.toString());
-      assertExists(target, page);
-    }
   }
 
   @Test

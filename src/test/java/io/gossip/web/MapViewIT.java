@@ -78,7 +78,7 @@ class MapViewIT extends InTheBrowser {
         new WatchesAnswer(
             "api-3", 2, List.of("api-5", "store-8"), List.of("api-1", "api-11"), List.of());
     peer.answers("watches", answer.toJson());
-    look.at("?view=map");
+    look.at("?page=map");
     assertThat(look.find(".told")).containsText("Hover over or focus a member");
     spot("api-3").hover();
     assertThat(look.find(".told")).hasText(OF_API_3);
@@ -118,7 +118,7 @@ class MapViewIT extends InTheBrowser {
 
   @Test
   void nearMeansQuick() {
-    look.at("?view=map&by=~rtt");
+    look.at("?page=map&by=~rtt");
     assertThat(look.find(".space li")).hasCount(11);
     assertThat(look.find(".scale").first()).containsText("1 member has no round-trip data.");
     double near = distance("api-1", "store-4");
@@ -130,7 +130,7 @@ class MapViewIT extends InTheBrowser {
 
   @Test
   void theMatrixShowsEveryPairAndWhatIsUnknown() {
-    look.at("?view=latency");
+    look.at("?page=latency");
     assertThat(look.find(".matrix tbody tr:not(.zone-line)")).hasCount(12);
     assertThat(look.find(".matrix tbody td")).hasCount(144);
     assertThat(cell("api-2 to api-5: ")).hasText("2.0");
@@ -145,7 +145,7 @@ class MapViewIT extends InTheBrowser {
 
   @Test
   void aFoldedZoneIsOneLineOfMeans() {
-    look.at("?view=latency");
+    look.at("?page=latency");
     zone("eu-2").click();
     assertThat(look.page).hasURL(Pattern.compile("zones=-eu-2&page=latency$"));
     assertThat(zone("eu-2")).hasAttribute("aria-expanded", "false");
@@ -173,7 +173,7 @@ class MapViewIT extends InTheBrowser {
     for (int i = 13; i <= 61; i++) {
       peer.with(FakePeer.member("node-" + i, i, MemberState.ALIVE, i));
     }
-    look.at("?view=latency");
+    look.at("?page=latency");
     assertThat(look.find(".matrix tbody td")).hasCount(9);
     zone("eu-1").click();
     assertThat(look.page).hasURL(Pattern.compile("zones=\\*eu-1&page=latency$"));
@@ -186,7 +186,7 @@ class MapViewIT extends InTheBrowser {
       MemberState state = i % 97 == 0 ? MemberState.DEAD : MemberState.ALIVE;
       peer.with(FakePeer.member("node-" + i, i % 250 + 2, state, i));
     }
-    look.at("?view=map");
+    look.at("?page=map");
     assertThat(look.find(".zone.dense li")).hasCount(399);
     assertThat(look.find(".zone li[data-state='failed']")).hasCount(4);
     look.shots("map-dense");

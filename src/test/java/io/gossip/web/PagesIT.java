@@ -108,20 +108,6 @@ class PagesIT extends NineOnThePage {
   }
 
   @Test
-  void urlsOfEarlierReleasesOpenTheSamePages() {
-    share(new JsonArray());
-    Map<String, String> pages =
-        Map.of(
-            "?view=tiles", ".tiles li",
-            "?view=map&by=role", ".zones li",
-            "?view=latency", ".matrix td",
-            "?view=views", ".views",
-            "?page=charts", ".charts-part",
-            "?q=api&state=alive&sort=address&dir=desc", "tr.row");
-    pages.forEach((address, shown) -> assertThat(look.at(address).find(shown).first()).isVisible());
-  }
-
-  @Test
   void everyPageBelongsToOneOfSixTabs() {
     look.at("");
     assertThat(look.find(".pages a"))
@@ -147,10 +133,10 @@ class PagesIT extends NineOnThePage {
 
   @Test
   void theOverviewIgnoresTheSearchOfTheListAlsoAfterAReload() {
-    look.at("?q=api-4");
+    look.at("?q=api-4&page=members");
     assertThat(look.find("tr.row")).hasCount(1);
     look.find(".pages a", "Overview").click();
-    assertThat(look.page).hasURL(Pattern.compile("\\?q=api-4&page=overview$"));
+    assertThat(look.page).hasURL(Pattern.compile("\\?q=api-4$"));
     look.page.reload();
     assertThat(look.find(".picture [data-member]")).hasCount(9);
   }

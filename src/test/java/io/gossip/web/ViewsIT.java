@@ -76,7 +76,7 @@ class ViewsIT extends NineOnThePage {
   @Test
   void theViewOfViewsLightsWhatContradictsAndNothingElse() throws Exception {
     agreeing("store-9", 60);
-    look.at("?view=views");
+    look.at("?page=views");
     assertThat(look.find(".views .verdict")).hasText("All views agree.");
     assertThat(look.find(".opinions tbody tr")).hasCount(9);
     assertThat(look.find(".opinions [data-lit]")).hasCount(0);
