@@ -47,6 +47,12 @@ class RecoveryRequestsTest {
   }
 
   @Test
+  void aMemberWithAHandlerRunsTheRequestItself() throws Exception {
+    LoopbackPeers.peerOf(peers.start("a")).recoveryHandler(_ -> Future.succeededFuture(recovery));
+    assertEquals(recovery.toJson(), await(recover()));
+  }
+
+  @Test
   void aForwardedRequestIsAuditedOnBothMembers() throws Exception {
     List<Optional<String>> kept = new CopyOnWriteArrayList<>();
     LoopbackPeers.peerOf(startReporter())
@@ -72,7 +78,7 @@ class RecoveryRequestsTest {
     GossipVerticle b = startReporter();
     assertFails(409, "no reachable node reports", recover());
     LoopbackPeers.peerOf(b)
-        .recoveryHandler(request -> Future.failedFuture(FailureCode.TOO_MANY.failure("busy")));
+        .recoveryHandler(_ -> Future.failedFuture(FailureCode.TOO_MANY.failure("busy")));
     assertFails(429, "busy", recover());
   }
 
@@ -82,7 +88,7 @@ class RecoveryRequestsTest {
     BlockingQueue<String> audit = audit("a");
     LoopbackPeers.peerOf(b)
         .recoveryHandler(
-            request -> {
+            _ -> {
               b.node().leave();
               return Promise.<Recovery>promise().future();
             });
