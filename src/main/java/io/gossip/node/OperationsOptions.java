@@ -13,7 +13,6 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
   private Integer leaveAcks;
   private Integer partitionPercent;
   private Long canaryIntervalMillis;
-  private Long steadyMillis;
   private String dnsServer;
 
   OperationsOptions() {}
@@ -24,7 +23,6 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
     leaveAcks = other.leaveAcks;
     partitionPercent = other.partitionPercent;
     canaryIntervalMillis = other.canaryIntervalMillis;
-    steadyMillis = other.steadyMillis;
     dnsServer = other.dnsServer;
   }
 
@@ -89,16 +87,6 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
 
   public Long getCanaryIntervalMillis() {
     return canaryIntervalMillis;
-  }
-
-  /** Has no effect and is accepted for compatibility, from 0 ms to one hour. */
-  public T setSteadyMillis(Long value) {
-    steadyMillis = Rule.checked(Setting.STEADY, value);
-    return self();
-  }
-
-  public Long getSteadyMillis() {
-    return steadyMillis;
   }
 
   /**

@@ -59,12 +59,7 @@ final class SettingsText {
                   "watchers")),
           entry(
               "Operations",
-              Set.of(
-                  "flapHalfLifeMillis",
-                  "leaveAcks",
-                  "partitionPercent",
-                  "canaryMillis",
-                  "steadyMillis")),
+              Set.of("flapHalfLifeMillis", "leaveAcks", "partitionPercent", "canaryMillis")),
           entry(
               "StateConfig",
               Set.of(
@@ -74,6 +69,9 @@ final class SettingsText {
                   "tombstoneMillis",
                   "deltaBytes",
                   "maxBytes")));
+
+  /** The last component that a record had in 0.8.0 and has lost, with its default. */
+  private static final Map<String, String> REMOVED = Map.of("Operations", "steadyMillis=30000");
 
   private SettingsText() {}
 
@@ -88,6 +86,9 @@ final class SettingsText {
       if (included.contains(component.getName()) || !Objects.equals(value, defaultValue)) {
         text.add(component.getName() + "=" + format(value, defaultValue));
       }
+    }
+    if (REMOVED.containsKey(type)) {
+      text.add(REMOVED.get(type));
     }
     return text.toString();
   }

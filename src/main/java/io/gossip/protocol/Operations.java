@@ -7,26 +7,19 @@ package io.gossip.protocol;
  * @param leaveAcks members that shall confirm that they have heard our leave, 0 for none
  * @param partitionPercent of the group that has to be lost at once to suspect a partition, 0 never
  * @param canaryMillis between two rumours of the group that only measure, 0 for none
- * @param steadyMillis accepted from 0 to one hour, and without effect: whoever hears that it is
- *     suspected or dead refutes at once
  */
 public record Operations(
-    long flapHalfLifeMillis,
-    int leaveAcks,
-    int partitionPercent,
-    long canaryMillis,
-    long steadyMillis) {
+    long flapHalfLifeMillis, int leaveAcks, int partitionPercent, long canaryMillis) {
   /** All steps but one: measuring helps nobody but those who look. */
-  public static final Operations ALL = new Operations(600_000, 3, 30, 0, 30_000);
+  public static final Operations ALL = new Operations(600_000, 3, 30, 0);
 
   /** None: memberlist's rules alone. */
-  public static final Operations NONE = new Operations(0, 0, 0, 0, 0);
+  public static final Operations NONE = new Operations(0, 0, 0, 0);
 
   public Operations {
     Setting.FLAP_HALF_LIFE.checked(flapHalfLifeMillis);
     Setting.LEAVE_ACKS.checked(leaveAcks);
     Setting.PARTITION_PERCENT.checked(partitionPercent);
-    Setting.STEADY.checked(steadyMillis);
     if (Setting.CANARY_INTERVAL.checked(canaryMillis) != 0 && canaryMillis < 1_000) {
       throw new IllegalArgumentException(
           "canaryIntervalMillis must be 0 or at least 1000, was " + canaryMillis);

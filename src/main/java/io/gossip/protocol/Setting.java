@@ -56,8 +56,7 @@ public enum Setting {
   LEAVE_ACKS("leaveAcks", 0, 16, set -> set.operations().leaveAcks()),
   PARTITION_PERCENT("partitionPercent", 0, 100, set -> set.operations().partitionPercent()),
   CANARY_INTERVAL(
-      "canaryIntervalMillis", 0, 30 * Range.DAY, set -> set.operations().canaryMillis()),
-  STEADY("steadyMillis", 0, 3_600_000, set -> set.operations().steadyMillis());
+      "canaryIntervalMillis", 0, 30 * Range.DAY, set -> set.operations().canaryMillis());
 
   /** An enum's constants cannot refer to its static fields. */
   private static final class Range {
@@ -194,8 +193,7 @@ public enum Setting {
                   millis(FLAP_HALF_LIFE),
                   count(LEAVE_ACKS),
                   count(PARTITION_PERCENT),
-                  millis(CANARY_INTERVAL),
-                  millis(STEADY)))
+                  millis(CANARY_INTERVAL)))
           .with(
               new Spreading(
                   on(GOSSIP_AT_ONCE),

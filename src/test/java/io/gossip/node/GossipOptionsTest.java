@@ -24,7 +24,7 @@ class GossipOptionsTest {
   private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
 
   /** A real peer measures how rumours spread; a simulated one does not. */
-  private static final Operations MEASURING = new Operations(600_000, 3, 30, 180_000, 30_000);
+  private static final Operations MEASURING = new Operations(600_000, 3, 30, 180_000);
 
   @Test
   void defaultsAreTheLanProfile() {
