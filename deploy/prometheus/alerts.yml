@@ -35,13 +35,8 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.instance }} is not responding. Check that the process and its peer are running"
           runbook_url: http://127.0.0.1:8080/docs/operate.html#peer-silent
-      # Earlier releases do not count replaced members.
       - record: job:gossip_members:max_unreplaced
-        expr: |
-          max by (job) (
-            gossip_members{state="failed"} - ignoring (state) gossip_replaced_members
-            or ignoring (state) gossip_members{state="failed"}
-          )
+        expr: max by (job) (gossip_members{state="failed"} - ignoring (state) gossip_replaced_members)
       - record: job:gossip_members:missing
         expr: |
           (

@@ -160,9 +160,12 @@ tests:
     input_series:
       - {series: 'gossip_up{job="gossip", instance="a"}', values: "1x30"}
       - {series: 'gossip_members{job="failed", instance="a", state="failed"}', values: "0 1x18 0x10"}
+      - {series: 'gossip_replaced_members{job="failed", instance="a"}', values: "0x30"}
       - {series: 'gossip_members{job="failed", instance="b", state="failed"}', values: "0 1x18 0x10"}
+      - {series: 'gossip_replaced_members{job="failed", instance="b"}', values: "0x30"}
       - {series: 'gossip_cluster_findings{job="failed", instance="a", code="failed", severity="critical"}', values: "_ 1x18 stale"}
       - {series: 'gossip_members{job="partition", instance="a", state="failed"}', values: "0 1x18 0x10"}
+      - {series: 'gossip_replaced_members{job="partition", instance="a"}', values: "0x30"}
       - {series: 'gossip_cluster_findings{job="partition", instance="a", code="partition", severity="critical"}', values: "_ 1x18 stale"}
       - {series: 'gossip_agreement_differing{job="agreement", instance="a"}', values: "0 1x18 0x10"}
       - {series: 'gossip_cluster_findings{job="agreement", instance="a", code="agreement", severity="warning"}', values: "_ 1x18 stale"}
@@ -365,6 +368,7 @@ tests:
       - {series: 'gossip_member_name{job="gossip", instance="b", member="shop-2"}', values: "1 1 stale"}
       - {series: 'gossip_member_maintenance{job="gossip", instance="a", member="shop-2", state="failed"}', values: "_ _ 1x27 stale"}
       - {series: 'gossip_members{job="gossip", instance="a", state="failed"}', values: "0 0 1x38"}
+      - {series: 'gossip_replaced_members{job="gossip", instance="a"}', values: "0x40"}
       - {series: 'gossip_data_problems{job="gossip", instance="a", code="tolerance"}', values: "0 0 1x38"}
       - {series: 'gossip_maintenance_findings{job="gossip", instance="a", code="tolerance"}', values: "_ _ 1x27 stale"}
       - {series: 'gossip_cluster_findings{job="gossip", instance="a", code="isolated", severity="critical"}', values: "_ _ 1x38"}
@@ -388,6 +392,7 @@ tests:
       - {series: 'gossip_member_name{job="gossip", instance="b", member="shop-2"}', values: "1 1 stale"}
       - {series: 'gossip_member_maintenance{job="gossip", instance="a", member="shop-2", state="failed"}', values: "_ _ 1x27 stale"}
       - {series: 'gossip_members{job="gossip", instance="a", state="failed"}', values: "0 0 2x38"}
+      - {series: 'gossip_replaced_members{job="gossip", instance="a"}', values: "0x40"}
       - {series: 'up{job="gossip", instance="c"}', values: "1 1 0x38"}
       - {series: 'gossip_member_name{job="gossip", instance="c", member="shop-3"}', values: "1 1 stale"}
       - {series: 'gossip_voting_quorum{job="gossip", instance="a"}', values: "1 1 0x38"}
