@@ -14,7 +14,7 @@ import java.util.List;
  * @param reason the cause and the remedy
  * @param idle the voters that are reachable, but do not acknowledge writes
  * @param durable whether every voter is known to have a data directory
- * @param cause the reason without the remedy; empty in reports of earlier releases
+ * @param cause the reason without the remedy; may be empty
  */
 public record QuorumLoss(
     String reportedBy,

@@ -35,7 +35,7 @@ public record MemberEvent(
   /**
    * Returns whether this event reports that another listed member has restarted, and so has lost
    * what it kept in memory. The type is then JOIN, ALIVE or UPDATE. A pause or a network partition
-   * is never reported as a restart. Serf agents and releases before 0.7.0 do not announce restarts.
+   * is never reported as a restart. Serf agents do not announce restarts.
    */
   public boolean restarted() {
     return reason.startsWith(EventReasons.RESTARTED);

@@ -25,7 +25,7 @@ public sealed interface SerfMessage
 
     void onSerfPushPull(SerfPushPull state);
 
-    /** Ignores it by default, as releases before 0.8.0 do. */
+    /** Ignores it by default. */
     default void onEventSummary(EventSummary summary) {}
 
     void onUserEvent(UserEvent event);

@@ -226,7 +226,7 @@ public final class MemberReport {
       }
     }
     local.addAll(ofStore);
-    // Clients of earlier releases look for these among the local problems.
+    // The HTTP reference lists the event bus codes among the local conditions too.
     own().stream()
         .filter(each -> each.code().startsWith("event-bus-"))
         .forEach(each -> local.add(each.withSince(0)));
