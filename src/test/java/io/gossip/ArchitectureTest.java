@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.gossip.member.MemberEvent;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -194,17 +193,6 @@ class ArchitectureTest {
         .filteredOn(user -> !user.startsWith("cli.") && !user.startsWith("bench."))
         // Both restore the previous value within the same call.
         .containsExactly("bus.internal.TransparentInterceptor", "storage.SqliteLibrary");
-  }
-
-  /** A shorter constructor stays for earlier releases, and would drop a field without an error. */
-  @Test
-  void theLibrarySetsEveryFieldOfAMemberEvent() {
-    int fields = MemberEvent.class.getRecordComponents().length;
-    assertThat(main.get(MemberEvent.class).getConstructorCallsToSelf())
-        .filteredOn(call -> call.getTarget().getRawParameterTypes().size() < fields)
-        .filteredOn(call -> !call.getOriginOwner().isEquivalentTo(MemberEvent.class))
-        .as("pass all fields")
-        .isEmpty();
   }
 
   @Test

@@ -15,10 +15,6 @@ import java.util.Optional;
  */
 public record QueryHeard(String name, Bytes payload, String from, long deadline, long leftMillis)
     implements Payload {
-  /** Creates a query whose remaining time is unknown. */
-  public QueryHeard(String name, Bytes payload, String from, long deadline) {
-    this(name, payload, from, deadline, 0);
-  }
 
   public JsonObject toJson() {
     JsonObject json =

@@ -20,11 +20,6 @@ public record Recovery(String id, long at, String member, String kept) {
   /** The action of a stored recovery. No HTTP action contains a dot. */
   public static final String ACTION = "raft.recovered";
 
-  /** A recovery from a lost quorum in which no data was named. */
-  public Recovery(String id, long at, String member) {
-    this(id, at, member, "");
-  }
-
   /** Reads a recovery and ignores unknown fields. */
   public static Recovery ofJson(JsonObject json) {
     Fields fields = Fields.of(json);

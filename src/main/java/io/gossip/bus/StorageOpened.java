@@ -34,11 +34,6 @@ public record StorageOpened(
     this(name, incarnation, peers, state, problem, "");
   }
 
-  /** Without any state. */
-  public StorageOpened(String name, long incarnation, List<Member> peers, String problem) {
-    this(name, incarnation, peers, List.of(), problem);
-  }
-
   public JsonObject toJson() {
     JsonObject json =
         new JsonObject()

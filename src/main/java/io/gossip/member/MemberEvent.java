@@ -20,17 +20,6 @@ public record MemberEvent(
     MemberCounts counts,
     String reason,
     Evidence evidence) {
-  /** Creates an event without evidence. */
-  public MemberEvent(
-      String run,
-      long seq,
-      long at,
-      MemberEventType type,
-      Member member,
-      MemberCounts counts,
-      String reason) {
-    this(run, seq, at, type, member, counts, reason, Evidence.NONE);
-  }
 
   /**
    * Returns whether this event reports that another listed member has restarted, and so has lost

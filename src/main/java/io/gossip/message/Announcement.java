@@ -163,12 +163,7 @@ public record Announcement(int version, long capabilities, List<Field> fields) {
    * @param until epoch milliseconds, by the clock of whoever tells it
    * @param leftMillis how long it lasts from now on, which no clock can falsify; 0 if not said
    */
-  public record Away(long until, long leftMillis) implements Field {
-    /** As peers tell it that know no duration. */
-    public Away(long until) {
-      this(until, 0);
-    }
-  }
+  public record Away(long until, long leftMillis) implements Field {}
 
   /**
    * With an ack: the ping came from there, where no member is that the sender of the ack knows.
@@ -195,11 +190,7 @@ public record Announcement(int version, long capabilities, List<Field> fields) {
    * Accompanies {@link Called} if the cluster uses Raft: whether its quorum is available, or its
    * data in conflict.
    */
-  public record Quorum(boolean available, boolean conflict) implements Field {
-    public Quorum(boolean available) {
-      this(available, false);
-    }
-  }
+  public record Quorum(boolean available, boolean conflict) implements Field {}
 
   /** With a ping: say who you are, signed; it is not known here by which key. */
   public record SignatureAsked() implements Field {}

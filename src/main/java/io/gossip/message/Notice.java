@@ -13,10 +13,6 @@ import io.gossip.member.Bytes;
  */
 public record Notice(long id, String origin, boolean forAll, Bytes payload, String channel)
     implements GossipMessage {
-  /** For whomever it reaches. */
-  public Notice(long id, String origin, boolean forAll, Bytes payload) {
-    this(id, origin, forAll, payload, "");
-  }
 
   @Override
   public void deliverTo(Receiver receiver) {

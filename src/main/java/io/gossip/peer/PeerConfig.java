@@ -68,27 +68,4 @@ public record PeerConfig(
         rememberedState,
         false);
   }
-
-  /** With the usual settings of shared state, and nothing of it remembered. */
-  public PeerConfig(
-      String name,
-      MemberAddress address,
-      long incarnation,
-      Map<String, String> tags,
-      Dialect dialect,
-      ProtocolConfig protocol,
-      List<String> seeds,
-      List<Member> remembered) {
-    this(
-        name,
-        address,
-        incarnation,
-        tags,
-        dialect,
-        protocol,
-        seeds,
-        remembered,
-        StateConfig.DEFAULT,
-        List.of());
-  }
 }

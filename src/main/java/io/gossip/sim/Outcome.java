@@ -45,44 +45,6 @@ public record Outcome(
     List<Sample> samples,
     String trace,
     List<Long> settledMillis) {
-  /** Creates an outcome without settling times. */
-  public Outcome(
-      Scenario scenario,
-      long seed,
-      long formedMillis,
-      Figures firstDeath,
-      Figures knownToAll,
-      List<Integer> noticed,
-      SortedMap<Long, Integer> noticedWithin,
-      int missedDeaths,
-      int wrongDeaths,
-      int wrongAmongHealthy,
-      double wrongPerMemberHour,
-      long agreedAgainMillis,
-      Load load,
-      Map<String, Long> messages,
-      List<Sample> samples,
-      String trace) {
-    this(
-        scenario,
-        seed,
-        formedMillis,
-        firstDeath,
-        knownToAll,
-        noticed,
-        noticedWithin,
-        missedDeaths,
-        wrongDeaths,
-        wrongAmongHealthy,
-        wrongPerMemberHour,
-        agreedAgainMillis,
-        load,
-        messages,
-        samples,
-        trace,
-        List.of());
-  }
-
   /** The most bytes, including headers, that the average running peer sent in one second. */
   public double peakBytesPerSecond() {
     return samples.stream()

@@ -22,17 +22,6 @@ public record Scenario(
     Conditions network,
     List<Fault> faults,
     boolean signed) {
-  /** Of members that sign nothing. */
-  public Scenario(
-      String name,
-      int peers,
-      long formMillis,
-      long runMillis,
-      ProtocolConfig protocol,
-      Conditions network,
-      List<Fault> faults) {
-    this(name, peers, formMillis, runMillis, protocol, network, faults, false);
-  }
 
   public Scenario {
     faults = List.copyOf(faults);

@@ -145,7 +145,7 @@ final class AnnouncementReader {
     return new Carried(MessageReader.read(message, 0, message.length));
   }
 
-  /** Older peers write and read the first number only. */
+  /** The second number is left out if it is 0. */
   private Away away() throws DecodeException {
     long until = in.number(Long.MAX_VALUE);
     return new Away(until, in.left() > 0 ? in.number(Long.MAX_VALUE) : 0);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
+import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
@@ -80,7 +81,8 @@ class MemberJsonTest {
             MemberEventType.FAILED,
             SampleMembers.full("a"),
             new MemberCounts(1, 0, 0, 0, 1),
-            "no ack from a in 5 s");
+            "no ack from a in 5 s",
+            Evidence.NONE);
     JsonObject json = MemberJson.encode(event);
     Schemas.assertValid("event", json);
     assertEquals(event, MemberJson.decodeEvent(reparsed(json)));
@@ -120,7 +122,8 @@ class MemberJsonTest {
     assertEquals(1, join.joined());
     assertEquals(join, JoinResult.ofJson(reparsed(join.toJson())));
     for (String problem : List.of("", "disk full")) {
-      StorageOpened opened = new StorageOpened("a", 5, List.of(SampleMembers.full("b")), problem);
+      StorageOpened opened =
+          new StorageOpened("a", 5, List.of(SampleMembers.full("b")), List.of(), problem);
       Schemas.assertValid("storage-open-answer", opened.toJson());
       assertEquals(opened, StorageOpened.ofJson(reparsed(opened.toJson())));
     }

@@ -1,6 +1,7 @@
 package io.gossip.bus;
 
 import io.gossip.member.Dialect;
+import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
@@ -63,6 +64,13 @@ public final class SampleMembers {
 
   public static MemberEvent event(String run, long seq, MemberEventType type, Member member) {
     return new MemberEvent(
-        run, seq, 1_700_000_000_000L + seq, type, member, new MemberCounts(1, 2, 3, 4, 5), "");
+        run,
+        seq,
+        1_700_000_000_000L + seq,
+        type,
+        member,
+        new MemberCounts(1, 2, 3, 4, 5),
+        "",
+        Evidence.NONE);
   }
 }

@@ -138,7 +138,14 @@ class WhyTest {
     Why why =
         why(
             new MemberEvent(
-                "r", 1, T, MemberEventType.LEAVE, left, counts(), EventReasons.FORCE_LEAVE));
+                "r",
+                1,
+                T,
+                MemberEventType.LEAVE,
+                left,
+                counts(),
+                EventReasons.FORCE_LEAVE,
+                Evidence.NONE));
     assertEquals(
         "n was marked as left at 2023-11-14 22:13:20.000 UTC: removed with force-leave.",
         why.sentences().get(0));

@@ -12,6 +12,7 @@ import io.gossip.bus.HistoryNote;
 import io.gossip.bus.Schemas;
 import io.gossip.member.Dialect;
 import io.gossip.member.EventReasons;
+import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
@@ -58,7 +59,8 @@ class HistoryTest {
             type,
             member(name, state, since),
             new MemberCounts(0, 0, 0, 0, 0),
-            reason));
+            reason,
+            Evidence.NONE));
   }
 
   private History history() {

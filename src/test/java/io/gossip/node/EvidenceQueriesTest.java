@@ -11,6 +11,7 @@ import io.gossip.member.Bytes;
 import io.gossip.member.Evidence;
 import io.gossip.member.MemberState;
 import io.gossip.message.Announcement;
+import io.gossip.message.Signature;
 import io.gossip.message.Suspect;
 import io.gossip.message.UserMessage;
 import io.gossip.message.serf.Query;
@@ -78,7 +79,7 @@ class EvidenceQueriesTest {
 
   private void respond(Query query, String from, String json) throws Exception {
     QueryResponse response =
-        new QueryResponse(query.time(), query.id(), from, 0, Bytes.ofText(json));
+        new QueryResponse(query.time(), query.id(), from, 0, Bytes.ofText(json), Signature.NONE);
     manual.receive(from, new UserMessage(new SerfCodec().encode(response)));
   }
 }

@@ -204,7 +204,7 @@ class LifecycleTest {
     // longer than the timeout of earlier releases
     vertx.timer(11, TimeUnit.SECONDS).await(30, TimeUnit.SECONDS);
     assertFalse(deployed.isComplete());
-    answer.complete(new StorageOpened("a", 4_711, List.of(), "").toJson());
+    answer.complete(new StorageOpened("a", 4_711, List.of(), List.of(), "").toJson());
     deployed.await(20, TimeUnit.SECONDS);
     assertEquals(
         4_711, peer.node().members().await(5, TimeUnit.SECONDS).members().get(0).incarnation());

@@ -8,6 +8,7 @@ import io.gossip.peer.Peer;
 import io.gossip.peer.PeerCodecs;
 import io.gossip.peer.PeerConfig;
 import io.gossip.peer.PeerEffects;
+import io.gossip.state.StateConfig;
 import io.gossip.wire.Keyring;
 import io.gossip.wire.MessageCodec;
 import io.gossip.wire.SerfCodec;
@@ -43,6 +44,8 @@ final class LonePeer {
                 OptionValues.dialect(options),
                 OptionValues.protocol(options),
                 List.of(),
+                List.of(),
+                StateConfig.DEFAULT,
                 List.of()),
             "run",
             new Random(1),

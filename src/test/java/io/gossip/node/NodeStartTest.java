@@ -60,7 +60,8 @@ class NodeStartTest {
         Addresses.DEFAULT.storageOpen(),
         body -> {
           requests.add(body);
-          return Future.succeededFuture(new StorageOpened("a", 7, List.of(), "disk full").toJson());
+          return Future.succeededFuture(
+              new StorageOpened("a", 7, List.of(), List.of(), "disk full").toJson());
         });
     HandTimers timers = new HandTimers();
     Store store = new Store(timers.vertx(), bus, Addresses.DEFAULT, true);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(90)
 class RecoveryRequestsTest {
   private final LoopbackPeers peers = new LoopbackPeers();
-  private final Recovery recovery = new Recovery("b/2", 2_000, "b");
+  private final Recovery recovery = new Recovery("b/2", 2_000, "b", "");
 
   @AfterEach
   void close() throws Exception {
@@ -106,7 +106,7 @@ class RecoveryRequestsTest {
         .eventBus()
         .<JsonObject>localConsumer(
             new Addresses("a").recovery(), message -> event.complete(message.body()));
-    Recovery recent = new Recovery("b/3", System.currentTimeMillis() + 60_000, "b");
+    Recovery recent = new Recovery("b/3", System.currentTimeMillis() + 60_000, "b", "");
 
     await(a.node().state().setAll(Map.of(Recovery.KEY, Bytes.ofText(recent.toJson().encode()))));
 

@@ -158,7 +158,8 @@ class StoreTest {
   }
 
   private static Future<JsonObject> opened(String name, long incarnation, List<Member> known) {
-    return Future.succeededFuture(new StorageOpened(name, incarnation, known, "").toJson());
+    return Future.succeededFuture(
+        new StorageOpened(name, incarnation, known, List.of(), "").toJson());
   }
 
   private static Member member(String name, int port) {

@@ -59,7 +59,7 @@ class OldEventsTest {
     Slot[] ring = new Slot[512];
     long clock = 0;
     for (long time : times) {
-      Event event = new Event("deploy", Bytes.ofText("at " + time));
+      Event event = new Event("deploy", Bytes.ofText("at " + time), SerfPushPull.Event.UNKNOWN_AGE);
       ring[(int) (time % 512)] = new Slot((int) (time % 512), time, List.of(event));
       clock = Math.max(clock, time + 1);
     }

@@ -111,11 +111,11 @@ class LayerDoorTest {
     String room = "x".repeat(door.room() + 1);
     assertFalse(door.broadcast(Lane.EVENT, Bytes.ofText(room)));
     assertFalse(door.broadcastLeave("plain", Bytes.ofText(room)));
-    assertFalse(door.broadcast(new Notice(1, "n", true, Bytes.ofText(room))));
+    assertFalse(door.broadcast(new Notice(1, "n", true, Bytes.ofText(room), "")));
     assertTrue(peer.core.lanes().isEmpty());
     assertTrue(door.broadcast(Lane.EVENT, Bytes.ofText("x")));
     assertTrue(door.broadcastLeave("plain", Bytes.ofText("x")));
-    assertTrue(door.broadcast(new Notice(1, "n", true, Bytes.EMPTY)));
+    assertTrue(door.broadcast(new Notice(1, "n", true, Bytes.EMPTY, "")));
     assertEquals(3, peer.core.lanes().size());
     door.clear(Lane.EVENT);
     assertEquals(2, peer.core.lanes().size());
@@ -124,7 +124,7 @@ class LayerDoorTest {
   @Test
   void aNoticeIsQueuedOnlyForVertxGossipPeers() {
     peer.core.members().announced(ours, false);
-    assertTrue(door.broadcast(new Notice(1, "n", true, Bytes.EMPTY)));
+    assertTrue(door.broadcast(new Notice(1, "n", true, Bytes.EMPTY, "")));
     assertTrue(peer.core.lanes().isEmpty(), "nobody is there who would understand it");
   }
 
@@ -259,7 +259,7 @@ class LayerDoorTest {
   @Test
   void messagesFromATreeBroadcastAreRecognized() {
     assertFalse(door.passing());
-    Encoded rumour = Fixture.ENCODER.encode(new Notice(1, "n", true, Bytes.EMPTY));
+    Encoded rumour = Fixture.ENCODER.encode(new Notice(1, "n", true, Bytes.EMPTY, ""));
     peer.core.rumours().pass(peer.now, rumour, () -> assertTrue(door.passing()));
     assertFalse(door.passing());
   }

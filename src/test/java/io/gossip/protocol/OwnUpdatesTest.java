@@ -106,7 +106,7 @@ class OwnUpdatesTest {
   void theQueueLengthCountsUpdatesEventsAndMessages() {
     swim.setMeta(driver.now, Bytes.ofText("tags"), out);
     swim.door().broadcast(Lane.EVENT, Bytes.ofText("event"));
-    swim.door().offer(Lane.NOTICE, new Notice(1, "self", true, Bytes.EMPTY));
+    swim.door().offer(Lane.NOTICE, new Notice(1, "self", true, Bytes.EMPTY, ""));
     assertEquals(3, swim.queued());
   }
 }

@@ -43,7 +43,7 @@ class DurabilityTest {
   private int names;
 
   private static SimulatedCluster cluster(long seed) {
-    return new SimulatedCluster(seed, new Settings(1, 3, 10_000, Long.MAX_VALUE, SMALL));
+    return new SimulatedCluster(seed, new Settings(1, 3, 10_000, Long.MAX_VALUE, SMALL, false, 0));
   }
 
   static LongStream seeds() {

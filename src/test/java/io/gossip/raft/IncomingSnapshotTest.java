@@ -23,7 +23,7 @@ class IncomingSnapshotTest {
   private static final long BUILD_MILLIS = 8_000;
 
   private final SimulatedCluster cluster =
-      new SimulatedCluster(1, new Settings(1, 3, 60_000, Long.MAX_VALUE, SMALL));
+      new SimulatedCluster(1, new Settings(1, 3, 60_000, Long.MAX_VALUE, SMALL, false, 0));
   private final SimulatedNodes network = cluster.network;
   private Node leader;
   private Node late;

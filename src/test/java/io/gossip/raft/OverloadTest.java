@@ -38,7 +38,7 @@ class OverloadTest {
   private SimulatedCluster cluster = new SimulatedCluster(1);
 
   private void limit(Limits limits) {
-    cluster = new SimulatedCluster(1, new Settings(1, 3, 10_000, Long.MAX_VALUE, limits));
+    cluster = new SimulatedCluster(1, new Settings(1, 3, 10_000, Long.MAX_VALUE, limits, false, 0));
   }
 
   private void burst(Node node, Stream<Operation> calls) {

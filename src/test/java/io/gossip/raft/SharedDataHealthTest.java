@@ -34,7 +34,8 @@ class SharedDataHealthTest {
   private final SimulatedCluster cluster =
       new SimulatedCluster(
           1,
-          new Settings(1, 3, 10_000, Long.MAX_VALUE, new Limits(4 << 20, MIB, 50_000, 64 << 20)));
+          new Settings(
+              1, 3, 10_000, Long.MAX_VALUE, new Limits(4 << 20, MIB, 50_000, 64 << 20), false, 0));
   private final SimulatedNodes network = cluster.network;
   private final SimulatedHealth health = new SimulatedHealth(network);
 

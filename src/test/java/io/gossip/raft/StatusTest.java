@@ -114,7 +114,7 @@ class StatusTest {
   void refusedWritesAreNotListedAsACounter() {
     Limits small = new Limits(4 << 20, 1_000, 50_000, 64 << 20);
     SimulatedCluster full =
-        new SimulatedCluster(1, new Settings(1, 3, 10_000, Long.MAX_VALUE, small));
+        new SimulatedCluster(1, new Settings(1, 3, 10_000, Long.MAX_VALUE, small, false, 0));
     Node node = full.settled(1, 0).get(0);
     full.failure(node.consensus.ask(put("large", 2_000), 10_000));
     assertEquals(1, node.consensus.status().inventory().refusedWrites());

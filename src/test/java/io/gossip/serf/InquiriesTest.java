@@ -3,6 +3,7 @@ package io.gossip.serf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.member.Bytes;
+import io.gossip.message.Signature;
 import io.gossip.message.serf.Query;
 import io.gossip.message.serf.QueryResponse;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ class InquiriesTest {
 
   private void respond(long now, long id, long flags) {
     Bytes payload = Bytes.ofText("yes");
-    inquiries.responded(now, new QueryResponse(7, id, "b", flags, payload), null);
+    inquiries.responded(now, new QueryResponse(7, id, "b", flags, payload, Signature.NONE), null);
   }
 
   @Test

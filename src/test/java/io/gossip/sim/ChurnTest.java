@@ -17,7 +17,14 @@ class ChurnTest {
     Fault.Churn churn = new Fault.Churn(1_000, 20, 500, 2_000, silent);
     Scenario scenario =
         new Scenario(
-            "churn", 5, 60_000, 180_000, ProtocolConfig.lan(), Conditions.LAN, List.of(churn));
+            "churn",
+            5,
+            60_000,
+            180_000,
+            ProtocolConfig.lan(),
+            Conditions.LAN,
+            List.of(churn),
+            false);
     ScenarioRun run = new ScenarioRun(scenario, 1);
     Outcome outcome = run.run(passed -> {});
     assertEquals(0, outcome.wrongDeaths());

@@ -27,7 +27,8 @@ class ScenarioRunTest {
         seconds * SECOND,
         ProtocolConfig.lan(),
         Conditions.LAN,
-        List.of(faults));
+        List.of(faults),
+        false);
   }
 
   private static Outcome run(Scenario scenario, long seed) {
@@ -46,7 +47,8 @@ class ScenarioRunTest {
             plain.runMillis(),
             plain.protocol().with(Detection.ALL.withEvidence(false).withWatchers(0)),
             plain.network(),
-            plain.faults());
+            plain.faults(),
+            false);
     Outcome outcome = run(silent, 5);
     assertTrue(outcome.formedMillis() >= 0);
     assertEquals(2, outcome.firstDeath().count());

@@ -43,14 +43,15 @@ class BatchTest {
   @Test
   void eachPartIsCountedAndReadBack() {
     assertKept(0, new Batch(NOBODY, List.of(), List.of()));
-    assertKept(1, Batch.of(new Identity("a", 7)));
+    assertKept(1, Batch.of(new Identity("a", 7, "")));
     assertKept(1, Batch.of(new Identity("a", 7, "key pair")));
     assertKept(2, new Batch(NOBODY, List.of(ROW, GONE), List.of()));
     assertKept(3, new Batch(NOBODY, List.of(), EVENTS));
     assertKept(1, new Batch(NOBODY, List.of(), List.of(), List.of(KEY)));
     assertKept(1, new Batch(NOBODY, List.of(), List.of(), List.of(), List.of(APART)));
     assertKept(
-        7, new Batch(Optional.of(new Identity("a", 7)), List.of(ROW, GONE), EVENTS, List.of(KEY)));
+        7,
+        new Batch(Optional.of(new Identity("a", 7, "")), List.of(ROW, GONE), EVENTS, List.of(KEY)));
   }
 
   @Test
@@ -62,7 +63,7 @@ class BatchTest {
   @Test
   void aMemoryStoreExportsAllItsData() {
     MemoryStore store = new MemoryStore(NOBODY, List.of(), 50);
-    Optional<Identity> identity = Optional.of(new Identity("a", 7));
+    Optional<Identity> identity = Optional.of(new Identity("a", 7, ""));
     store.write(new Batch(identity, List.of(ROW), EVENTS, List.of(KEY), List.of(APART)));
     Batch all = store.all().result();
     assertEquals(identity, all.identity());

@@ -62,7 +62,7 @@ class BatchWriterTest {
     awaitWritten(writer, 1);
     vertx.runOnContext(on -> writer.add(new Disagreement("b", 1, 2)));
     awaitWritten(writer, 2);
-    vertx.runOnContext(on -> writer.add(new Identity("a", 1)));
+    vertx.runOnContext(on -> writer.add(new Identity("a", 1, "")));
     awaitWritten(writer, 3);
   }
 

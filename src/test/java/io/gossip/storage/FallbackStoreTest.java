@@ -33,7 +33,7 @@ class FallbackStoreTest extends PeerStoreContract {
       new AuditEntry(1, "ada", "::1", "", "leave", "", "done", 200);
   private static final Batch ALL =
       new Batch(
-          Optional.of(new Identity("me", 7)),
+          Optional.of(new Identity("me", 7, "")),
           List.of(row(plain("b", MemberState.ALIVE, 1))),
           joins(3),
           List.of(entry("a", "k", "1", 1, OptionalLong.empty())),
@@ -103,7 +103,7 @@ class FallbackStoreTest extends PeerStoreContract {
     await(moving.future());
     List<Future<Void>> meanwhile =
         List.of(
-            standIn.write(Batch.of(new Identity("me", 9))),
+            standIn.write(Batch.of(new Identity("me", 9, ""))),
             standIn.keep(List.of(LONG_AGO)),
             standIn.prune(DONE.at(), 50));
     assertTrue(meanwhile.stream().noneMatch(Future::isComplete), "it would be lost");
@@ -111,7 +111,7 @@ class FallbackStoreTest extends PeerStoreContract {
     await(Future.all(meanwhile));
     assertEquals("damaged", standIn.problem(), "what the real store says");
     Batch all = await(file.all());
-    assertEquals(Optional.of(new Identity("me", 9)), all.identity());
+    assertEquals(Optional.of(new Identity("me", 9, "")), all.identity());
     assertEquals(ALL.peers().get(0).member(), all.peers().get(0).member());
     assertEquals(ALL.events(), all.events());
     assertEquals(ALL.state(), all.state());
@@ -130,7 +130,7 @@ class FallbackStoreTest extends PeerStoreContract {
     opening.complete(real);
     disk.complete();
     await(standIn.close(10));
-    assertEquals(Optional.of(new Identity("own", 7)), await(file.identity()));
+    assertEquals(Optional.of(new Identity("own", 7, "")), await(file.identity()));
   }
 
   /** It was loaded from the real store, which still has it. */
@@ -162,7 +162,7 @@ class FallbackStoreTest extends PeerStoreContract {
 
   @Test
   void theStoreOfAnotherPeerIsLeftUnchangedAndRetried() throws Exception {
-    await(file.write(Batch.of(new Identity("other", 1))));
+    await(file.write(Batch.of(new Identity("other", 1, ""))));
     FallbackStore standIn = standIn(1);
     await(standIn.write(ALL));
     disk.complete();

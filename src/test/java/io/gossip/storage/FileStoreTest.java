@@ -56,13 +56,14 @@ class FileStoreTest extends PeerStoreContract {
     List<MemberEvent> events = joins(3);
     await(
         store.write(
-            new Batch(Optional.of(new Identity("a", 7)), List.of(row(remembered("b"))), events)));
+            new Batch(
+                Optional.of(new Identity("a", 7, "")), List.of(row(remembered("b"))), events)));
     await(store.keep(List.of(DONE)));
     await(store.close(1));
-    assertThrows(IOException.class, () -> await(store.write(Batch.of(new Identity("a", 8)))));
+    assertThrows(IOException.class, () -> await(store.write(Batch.of(new Identity("a", 8, "")))));
     store = openStore();
     assertEquals(List.of(DONE), await(store.audit(0, 9, 9)));
-    assertEquals(Optional.of(new Identity("a", 7)), await(store.identity()));
+    assertEquals(Optional.of(new Identity("a", 7, "")), await(store.identity()));
     assertEquals(List.of(remembered("b")), await(store.peers()));
     assertEquals(events, await(store.history(10)));
   }
@@ -73,7 +74,7 @@ class FileStoreTest extends PeerStoreContract {
       await(
           store.write(
               new Batch(
-                  Optional.of(new Identity("a", i)),
+                  Optional.of(new Identity("a", i, "")),
                   List.of(row(plain("p" + i, MemberState.ALIVE, i))),
                   List.of())));
     }
@@ -89,7 +90,7 @@ class FileStoreTest extends PeerStoreContract {
       assertEquals(peers, await(store.identity()).map(Identity::reserved).orElse(0L));
       assertTrue(peers >= seen, "cut at " + length);
       seen = peers;
-      await(store.write(Batch.of(new Identity("a", 9))));
+      await(store.write(Batch.of(new Identity("a", 9, ""))));
       await(store.close(1));
     }
     assertTrue(seen >= 2, "the last cuts leave whole batches");
@@ -124,7 +125,7 @@ class FileStoreTest extends PeerStoreContract {
 
   @Test
   void manyLinesBecomeOneWhenOldEventsGo() throws Exception {
-    await(store.write(Batch.of(new Identity("a", 1))));
+    await(store.write(Batch.of(new Identity("a", 1, ""))));
     replaceRows(500);
     replaceRows(399);
     await(store.keep(Collections.nCopies(100, DONE)));
@@ -133,7 +134,7 @@ class FileStoreTest extends PeerStoreContract {
     replaceRows(1);
     await(store.prune(0, 10));
     assertEquals(3, Files.readAllLines(file()).size(), "what somebody did has its own");
-    await(store.write(Batch.of(new Identity("a", 5000))));
+    await(store.write(Batch.of(new Identity("a", 5000, ""))));
     await(store.close(1));
     store = openStore();
     assertEquals(5000, await(store.identity()).orElseThrow().reserved());
@@ -180,7 +181,7 @@ class FileStoreTest extends PeerStoreContract {
   void aFileThatIsWrittenAnewHasLinesOfBoundedLength() throws Exception {
     write(joins(1_200));
     await(store.keep(List.of(DONE)));
-    await(store.write(Batch.of(new Identity("a", 7))));
+    await(store.write(Batch.of(new Identity("a", 7, ""))));
     replaceRows(2_000);
     await(store.prune(0, 1_000));
     assertEquals(5, Files.readAllLines(file()).size(), "a baseline event begins another line");
@@ -194,7 +195,7 @@ class FileStoreTest extends PeerStoreContract {
 
   @Test
   void whatCannotBeWrittenIsNotKeptEither() throws Exception {
-    await(store.write(Batch.of(new Identity("a", 5))));
+    await(store.write(Batch.of(new Identity("a", 5, ""))));
     LineFile file = LineFile.open(folder.resolve("lines"), "head");
     file.read(line -> {});
     file.append("one");

@@ -75,7 +75,7 @@ class KeeperTest {
   /** Otherwise a damaged store would keep a host out of its cluster. */
   @Test
   void aPeerStartsAlthoughItsStoredStateIsUnreadable() throws Exception {
-    await(memory.write(Batch.of(new Identity("me", 5))));
+    await(memory.write(Batch.of(new Identity("me", 5, ""))));
     Set<String> unreadable = Set.of("peers", "state", "prune");
     PeerStore damaged =
         (PeerStore)
@@ -87,6 +87,6 @@ class KeeperTest {
                         ? Future.failedFuture("damaged")
                         : method.invoke(memory, arguments));
     StorageOpened opened = StorageOpened.ofJson(await(keeper(damaged).open(new JsonObject())));
-    assertEquals(new StorageOpened("me", 6, List.of(), ""), opened);
+    assertEquals(new StorageOpened("me", 6, List.of(), List.of(), ""), opened);
   }
 }

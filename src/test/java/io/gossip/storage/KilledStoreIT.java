@@ -48,7 +48,7 @@ public class KilledStoreIT {
       List<PeerRow> rows =
           Collections.nCopies(ROWS, PeerStoreContract.row(PeerStoreContract.remembered("b")));
       for (long number = stored(store) + 1; !System.out.checkError(); number++) {
-        await(store.write(new Batch(Optional.of(new Identity("a", number)), rows, List.of())));
+        await(store.write(new Batch(Optional.of(new Identity("a", number, "")), rows, List.of())));
         System.out.println(number);
         await(store.prune(0, 10));
       }

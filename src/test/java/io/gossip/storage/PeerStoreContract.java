@@ -70,11 +70,11 @@ abstract class PeerStoreContract {
 
   @Test
   void theIdentityComesBackAndIsOnlyRaised() throws Exception {
-    await(store.write(Batch.of(new Identity("a", 1001))));
-    await(store.write(Batch.of(new Identity("a", 500))));
-    assertEquals(Optional.of(new Identity("a", 1001)), await(store.identity()));
-    await(store.write(Batch.of(new Identity("a", 4_294_967_295L))));
-    assertEquals(Optional.of(new Identity("a", 4_294_967_295L)), await(store.identity()));
+    await(store.write(Batch.of(new Identity("a", 1001, ""))));
+    await(store.write(Batch.of(new Identity("a", 500, ""))));
+    assertEquals(Optional.of(new Identity("a", 1001, "")), await(store.identity()));
+    await(store.write(Batch.of(new Identity("a", 4_294_967_295L, ""))));
+    assertEquals(Optional.of(new Identity("a", 4_294_967_295L, "")), await(store.identity()));
   }
 
   @Test

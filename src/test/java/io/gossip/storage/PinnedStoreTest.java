@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Slow
 @EnabledOnOs(value = OS.WINDOWS, disabledReason = "only Windows keeps an open file at its path")
 class PinnedStoreTest {
-  private static final Identity LATER = new Identity("a", 5000);
+  private static final Identity LATER = new Identity("a", 5000, "");
 
   private final StorageRig rig = new StorageRig();
   @TempDir private Path folder;

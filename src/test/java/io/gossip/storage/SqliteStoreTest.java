@@ -53,10 +53,11 @@ class SqliteStoreTest extends PeerStoreContract {
     List<MemberEvent> events = joins(3);
     await(
         store.write(
-            new Batch(Optional.of(new Identity("a", 7)), List.of(row(remembered("b"))), events)));
+            new Batch(
+                Optional.of(new Identity("a", 7, "")), List.of(row(remembered("b"))), events)));
     await(store.close(1));
     store = openStore();
-    assertEquals(Optional.of(new Identity("a", 7)), await(store.identity()));
+    assertEquals(Optional.of(new Identity("a", 7, "")), await(store.identity()));
     assertEquals(List.of(remembered("b")), await(store.peers()));
     assertEquals(events, await(store.history(10)));
   }

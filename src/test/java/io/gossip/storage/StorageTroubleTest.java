@@ -54,7 +54,7 @@ class StorageTroubleTest {
       raw.write(new byte[(int) raw.length() - 100]);
     }
     rig.clock(() -> AT).deploy(options(file()));
-    assertEquals(new StorageOpened("b", START, List.of(), ""), rig.open("b"));
+    assertEquals(new StorageOpened("b", START, List.of(), List.of(), ""), rig.open("b"));
     assertEquals(START + 1001, rig.open("b").incarnation(), "from here on they are counted again");
     assertTrue(Files.size(aside()) > 100);
     String said = rig.stats().getString("setAside");

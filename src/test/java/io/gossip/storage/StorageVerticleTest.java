@@ -48,7 +48,7 @@ class StorageVerticleTest {
   @Test
   void aNewStoreGivesTheNameBackWithTheFirstIncarnation() throws Exception {
     rig.deploy(options(file()));
-    assertEquals(new StorageOpened("a", 1, List.of(), ""), rig.open("a"));
+    assertEquals(new StorageOpened("a", 1, List.of(), List.of(), ""), rig.open("a"));
     JsonObject stats = rig.stats();
     assertEquals("sqlite", stats.getString("kind"));
     assertEquals(1, stats.getInteger("written"));

@@ -102,9 +102,9 @@ class StoreMaintenanceTest {
   void aReadRestoresADeletedDatabase() throws Exception {
     PeerStore store = open("sqlite");
     try {
-      await(store.write(Batch.of(new Identity("me", 5))));
+      await(store.write(Batch.of(new Identity("me", 5, ""))));
       Files.delete(file());
-      assertEquals(Optional.of(new Identity("me", 5)), await(store.identity()));
+      assertEquals(Optional.of(new Identity("me", 5, "")), await(store.identity()));
       assertTrue(Files.exists(file()));
     } finally {
       await(store.close(1));

@@ -11,6 +11,7 @@ import io.gossip.bus.FilmRequest;
 import io.gossip.bus.HistoryNote;
 import io.gossip.bus.MemberJson;
 import io.gossip.bus.StateJson;
+import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEvent;
@@ -74,7 +75,7 @@ class StoreServiceTest {
   private static MemberEvent join(String run, long seq, long at, String name) {
     Member member = plain(name, MemberState.ALIVE, 1);
     MemberCounts counts = new MemberCounts(1, 0, 0, 0, 0);
-    return new MemberEvent(run, seq, at, MemberEventType.JOIN, member, counts, "");
+    return new MemberEvent(run, seq, at, MemberEventType.JOIN, member, counts, "", Evidence.NONE);
   }
 
   @Test
@@ -91,7 +92,7 @@ class StoreServiceTest {
 
   @Test
   void aNameConflictSaysWhereTheStoreIs() throws Exception {
-    await(memory.write(Batch.of(new Identity("me", 5))));
+    await(memory.write(Batch.of(new Identity("me", 5, ""))));
     JsonObject request = JsonObject.of("name", "other");
     options.setKind(StorageOptions.MEMORY);
     String message = keeper().open(request).cause().getMessage();
@@ -100,12 +101,12 @@ class StoreServiceTest {
 
   @Test
   void theNextIncarnationExceedsBothTheStoredAndTheCachedReservation() throws Exception {
-    await(memory.write(Batch.of(new Identity("me", 5))));
+    await(memory.write(Batch.of(new Identity("me", 5, ""))));
     Keeper keeper = keeper();
-    await(memory.write(Batch.of(new Identity("me", 50))));
+    await(memory.write(Batch.of(new Identity("me", 50, ""))));
     assertEquals(51, await(keeper.open(new JsonObject())).getLong("incarnation"));
 
-    script.put("identity", () -> Future.succeededFuture(Optional.of(new Identity("me", 5))));
+    script.put("identity", () -> Future.succeededFuture(Optional.of(new Identity("me", 5, ""))));
     assertEquals(1052, await(keeper.open(new JsonObject())).getLong("incarnation"));
   }
 

@@ -120,13 +120,13 @@ class WriteQueueTest {
   @Test
   void whatWasPutBackComesFirstAndNewerRowsWin() {
     WriteQueue queue = new WriteQueue(100);
-    queue.add(new Identity("me", 5));
+    queue.add(new Identity("me", 5, ""));
     queue.add(alive("a"));
     Batch refused = queue.take(1_000);
     queue.add(failed("a"));
     queue.putBack(refused);
     Batch batch = queue.take(1_000);
-    assertEquals(Optional.of(new Identity("me", 5)), batch.identity());
+    assertEquals(Optional.of(new Identity("me", 5, "")), batch.identity());
     assertEquals(List.of(1L, 2L), batch.events().stream().map(MemberEvent::seq).toList());
     assertEquals(MemberState.DEAD, batch.peers().get(0).member().state());
     assertEquals(refused.peers().get(0).at(), batch.peers().get(0).seen());

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class NoticeTest {
   private static final Notice NOTICE =
-      new Notice(Long.MAX_VALUE, "node", true, Bytes.ofText("hello"));
+      new Notice(Long.MAX_VALUE, "node", true, Bytes.ofText("hello"), "");
 
   private final PacketCodec packets = new PacketCodec(WireOptions.PLAIN);
   private final StreamCodec streams =
@@ -39,7 +39,7 @@ class NoticeTest {
 
   @Test
   void comesOutOfAStreamHoweverItIsCut() throws DecodeException {
-    Notice large = new Notice(7, "node", false, Bytes.wrap(new byte[300_000]));
+    Notice large = new Notice(7, "node", false, Bytes.wrap(new byte[300_000]), "");
     byte[] bytes = streams.sealRequest(large);
     StreamReader reader = streams.requestReader();
     Optional<GossipMessage> read = Optional.empty();
@@ -58,7 +58,7 @@ class NoticeTest {
 
   @Test
   void withoutAnOriginItIsDropped() {
-    Notice nameless = new Notice(1, "", true, Bytes.EMPTY);
+    Notice nameless = new Notice(1, "", true, Bytes.EMPTY, "");
     byte[] bytes = packets.seal(List.of(new MessageCodec().encode(nameless)), false);
     assertEquals(List.of(DropReason.NAMELESS), packets.open(bytes).drops());
   }
@@ -68,7 +68,7 @@ class NoticeTest {
     StreamCodec plain = new StreamCodec(WireOptions.PLAIN);
     byte[] bytes =
         plain.sealRequest(
-            new Notice(1, "n", false, Bytes.wrap(new byte[WireLimits.NOTICE_BYTES + 1])));
+            new Notice(1, "n", false, Bytes.wrap(new byte[WireLimits.NOTICE_BYTES + 1]), ""));
     DecodeException refused =
         assertThrows(
             DecodeException.class, () -> plain.requestReader().feed(Arrays.copyOf(bytes, 64)));

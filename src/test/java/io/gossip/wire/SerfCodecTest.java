@@ -230,9 +230,13 @@ class SerfCodecTest {
   void whatIsTooLongInAStateIsLeftOutAlone() throws DecodeException {
     StatusTime time = new StatusTime("a", 2);
     StatusTime far = new StatusTime("b".repeat(WireLimits.NAME + 1), 2);
-    SerfPushPull.Event good = new SerfPushPull.Event("good", Bytes.ofText("x"));
+    SerfPushPull.Event good =
+        new SerfPushPull.Event("good", Bytes.ofText("x"), SerfPushPull.Event.UNKNOWN_AGE);
     SerfPushPull.Event bad =
-        new SerfPushPull.Event("e".repeat(WireLimits.SERF_TEXT + 1), Bytes.ofText("x"));
+        new SerfPushPull.Event(
+            "e".repeat(WireLimits.SERF_TEXT + 1),
+            Bytes.ofText("x"),
+            SerfPushPull.Event.UNKNOWN_AGE);
     SerfPushPull.Slot slot = new SerfPushPull.Slot(1, 7, List.of(bad, good));
     List<StatusTime> times = List.of(far, time);
     SerfPushPull state =
@@ -247,7 +251,8 @@ class SerfCodecTest {
   @Test
   void anEventWhoseNameIsNoTextIsLeftOutAlone() throws DecodeException {
     SerfPushPull.Event good = new SerfPushPull.Event("good", Bytes.ofText("x"), 1_234);
-    SerfPushPull.Event bad = new SerfPushPull.Event("caf?", Bytes.ofText("x"));
+    SerfPushPull.Event bad =
+        new SerfPushPull.Event("caf?", Bytes.ofText("x"), SerfPushPull.Event.UNKNOWN_AGE);
     SerfPushPull.Slot slot = new SerfPushPull.Slot(1, 7, List.of(bad, good));
     StatusTime time = new StatusTime("a", 2);
     SerfPushPull state = new SerfPushPull(3, List.of(time), List.of(), 8, 1, 2, List.of(slot));

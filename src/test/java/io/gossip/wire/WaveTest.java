@@ -33,7 +33,7 @@ class WaveTest {
       List.of(
           new Dead(7, "node-b", "node-a"),
           new UserMessage(Bytes.wrap(new byte[300])),
-          new Notice(1, "node-a", true, Bytes.ofText("hello")));
+          new Notice(1, "node-a", true, Bytes.ofText("hello"), ""));
 
   private final PacketCodec packets = new PacketCodec(WireOptions.PLAIN.withCompression(true));
 
@@ -58,7 +58,7 @@ class WaveTest {
   @Test
   void anAliveTakesHalfTheBytesUnlessSomethingWouldBeLost() {
     int plain = sizeInWave(alive(Bytes.EMPTY, Announcement.PLAIN));
-    int away = sizeInWave(alive(Bytes.EMPTY, Announcement.of(new Away(5))));
+    int away = sizeInWave(alive(Bytes.EMPTY, Announcement.of(new Away(5, 0))));
     int nil = sizeInWave(alive(Bytes.NIL, Announcement.PLAIN));
     assertTrue(2 * plain < CODEC.encode(alive(Bytes.EMPTY, Announcement.PLAIN)).size(), "" + plain);
     assertTrue(away > CODEC.encode(alive(Bytes.EMPTY, Announcement.PLAIN)).size());

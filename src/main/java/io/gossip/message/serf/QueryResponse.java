@@ -15,10 +15,6 @@ import java.util.List;
 public record QueryResponse(
     long time, long id, String from, long flags, Bytes payload, Signature signature)
     implements SerfMessage {
-  /** What nobody has signed. */
-  public QueryResponse(long time, long id, String from, long flags, Bytes payload) {
-    this(time, id, from, flags, payload, Signature.NONE);
-  }
 
   /** What is signed of an answer. */
   public static List<Bytes> words(long time, long id, Bytes payload) {

@@ -73,11 +73,6 @@ public record SerfPushPull(
     public Event(String name, Bytes payload, long ageMillis) {
       this(name, payload, ageMillis, EventId.NONE);
     }
-
-    /** An event of which nobody says how old it is. */
-    public Event(String name, Bytes payload) {
-      this(name, payload, UNKNOWN_AGE);
-    }
   }
 
   @Override

@@ -23,10 +23,4 @@ public record Settings(
   public boolean enoughToCreate(Host host) {
     return host.nodes().stream().filter(node -> !host.client(node)).count() >= expectNodes;
   }
-
-  /** The settings of a node that may vote and accepts any data. */
-  public Settings(
-      int expectNodes, int voters, long replaceMillis, long restartMillis, Limits limits) {
-    this(expectNodes, voters, replaceMillis, restartMillis, limits, false, 0);
-  }
 }

@@ -19,11 +19,6 @@ public record Identity(String name, long reserved, String signingKey, String set
   /** Incarnations are 32 bits on the wire (memberlist). */
   static final long MAX_INCARNATION = 4_294_967_295L;
 
-  /** Without a key pair. */
-  public Identity(String name, long reserved) {
-    this(name, reserved, "");
-  }
-
   public Identity(String name, long reserved, String signingKey) {
     this(name, reserved, signingKey, "");
   }

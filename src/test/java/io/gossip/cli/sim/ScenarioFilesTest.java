@@ -44,7 +44,14 @@ class ScenarioFilesTest {
     assertFalse(whole.faults().isEmpty());
     Scenario small =
         new Scenario(
-            whole.name(), SMALL, 60_000, 40_000, whole.protocol(), whole.network(), whole.faults());
+            whole.name(),
+            SMALL,
+            60_000,
+            40_000,
+            whole.protocol(),
+            whole.network(),
+            whole.faults(),
+            false);
     Outcome outcome = new ScenarioRun(small, 3).run(passed -> {});
     assertTrue(outcome.formedMillis() >= 0, "the group forms");
     assertEquals(40, outcome.samples().size());

@@ -184,7 +184,7 @@ class RequestPathTest {
   void aTypedHandlerAnswersAMessageOnItsAddress() throws Exception {
     start(Setup.ONE_PEER);
     receiving.onQuery("echo", request -> Future.succeededFuture(request.payload()));
-    JsonObject query = new QueryHeard("echo", PAYLOAD, "other", 1).toJson();
+    JsonObject query = new QueryHeard("echo", PAYLOAD, "other", 1, 0).toJson();
 
     JsonObject reply = await(new LocalBus(receiver).request("gossip.queries.echo", query));
 

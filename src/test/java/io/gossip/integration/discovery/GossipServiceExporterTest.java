@@ -11,6 +11,7 @@ import io.gossip.bus.MemberJson;
 import io.gossip.bus.internal.TransientKeys;
 import io.gossip.client.GossipClient;
 import io.gossip.client.MemberList;
+import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
@@ -171,7 +172,8 @@ class GossipServiceExporterTest {
             MemberEventType.UPDATE,
             moved,
             MemberCounts.of(list.members()),
-            "");
+            "",
+            Evidence.NONE);
     new LocalBus(vertx).publish(Addresses.DEFAULT.members(), MemberJson.encode(event));
   }
 }

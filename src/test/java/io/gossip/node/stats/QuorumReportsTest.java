@@ -59,17 +59,17 @@ class QuorumReportsTest {
 
   @Test
   void reportsARecoveryOnceWhenSeveralNodesPublishIt() {
-    Recovery first = new Recovery("a/2", 2_000, "b");
-    Recovery second = new Recovery("a/3", 3_000, "b");
+    Recovery first = new Recovery("a/2", 2_000, "b", "");
+    Recovery second = new Recovery("a/3", 3_000, "b", "");
     write("a", first.toJson().encode());
     write("a", second.toJson().encode());
-    write("b", new Recovery("a/2", 2_005, "b").toJson().encode());
+    write("b", new Recovery("a/2", 2_005, "b", "").toJson().encode());
     assertEquals(List.of(first, second), events);
   }
 
   @Test
   void ignoresRecoveriesFromBeforeItsStart() {
-    write("a", new Recovery("a/2", STARTED_AT - 1, "b").toJson().encode());
+    write("a", new Recovery("a/2", STARTED_AT - 1, "b", "").toJson().encode());
     assertEquals(List.of(), events);
   }
 
@@ -141,7 +141,7 @@ class QuorumReportsTest {
 
   @Test
   void countsEventsFromTheMillisecondOfItsStart() {
-    write("a", new Recovery("a/2", STARTED_AT, "b").toJson().encode());
+    write("a", new Recovery("a/2", STARTED_AT, "b", "").toJson().encode());
     discards("a", discard("x", STARTED_AT));
     assertEquals(JsonObject.of("recoveries", 1, "discards", 1), stats().getJsonObject("counters"));
   }

@@ -9,6 +9,7 @@ import io.gossip.bus.internal.Monitoring;
 import io.gossip.calls.CallKind;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
+import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
@@ -198,7 +199,14 @@ class QuorumStatusReportsTest {
             MemberDetails.NONE);
     MemberEvent event =
         new MemberEvent(
-            "run", 1, 1_000, MemberEventType.UPDATE, member, MemberCounts.of(List.of(member)), "");
+            "run",
+            1,
+            1_000,
+            MemberEventType.UPDATE,
+            member,
+            MemberCounts.of(List.of(member)),
+            "",
+            Evidence.NONE);
     present.changed(event);
     catchUp.changed(event);
   }

@@ -12,6 +12,7 @@ import io.gossip.bus.internal.ProblemJson;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
 import io.gossip.member.Bytes;
+import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEvent;
@@ -101,7 +102,14 @@ class RecordedFindingsTest {
     for (Member member : MEMBERS) {
       report.changed(
           new MemberEvent(
-              "run", 1, 0, MemberEventType.UPDATE, member, MemberCounts.of(MEMBERS), ""));
+              "run",
+              1,
+              0,
+              MemberEventType.UPDATE,
+              member,
+              MemberCounts.of(MEMBERS),
+              "",
+              Evidence.NONE));
     }
     if (recorded.getBoolean("shortage")) {
       receive("b", MemberReport.KEY, ProblemJson.addTo(new JsonObject(), List.of(SHORTAGE)));

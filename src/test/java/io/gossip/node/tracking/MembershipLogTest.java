@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.Dialect;
+import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
@@ -151,6 +152,7 @@ class MembershipLogTest {
             false,
             Dialect.SERF,
             MemberDetails.NONE);
-    return new MemberEvent("run", 1, 1, type, member, new MemberCounts(1, 0, 0, 0, 0), reason);
+    return new MemberEvent(
+        "run", 1, 1, type, member, new MemberCounts(1, 0, 0, 0, 0), reason, Evidence.NONE);
   }
 }

@@ -142,7 +142,7 @@ class OutboundStreamLimitsTest extends StreamFixture {
   }
 
   private static GossipMessage message(boolean notice, Bytes payload) {
-    return notice ? new Notice(1, "a", false, payload) : new UserMessage(payload);
+    return notice ? new Notice(1, "a", false, payload, "") : new UserMessage(payload);
   }
 
   /** No peer is attached, so each report to it is counted as a drop. */

@@ -13,6 +13,7 @@ import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.internal.MemberCalls;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
+import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
@@ -374,7 +375,8 @@ class PeerCallsTest implements InboundStreams.Answerer {
   private MemberEvent event(MemberEventType type, MemberState state) {
     Member member =
         new Member("b", address, state, 1, Map.of(), 0, false, Dialect.SERF, MemberDetails.NONE);
-    return new MemberEvent("run", 1, 0, type, member, MemberCounts.of(List.of(member)), "");
+    return new MemberEvent(
+        "run", 1, 0, type, member, MemberCounts.of(List.of(member)), "", Evidence.NONE);
   }
 
   private static List<String> numbers(int count) {

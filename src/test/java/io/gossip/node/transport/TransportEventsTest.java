@@ -24,6 +24,7 @@ import io.gossip.peer.PeerEffects;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.Wakeup;
 import io.gossip.serf.Keys;
+import io.gossip.state.StateConfig;
 import io.gossip.wire.MessageCodec;
 import io.gossip.wire.SerfCodec;
 import io.gossip.wire.SerfTags;
@@ -66,6 +67,8 @@ class TransportEventsTest {
               Dialect.SERF,
               ProtocolConfig.lan(),
               List.of(),
+              List.of(),
+              StateConfig.DEFAULT,
               List.of()),
           "run",
           new Random(1),

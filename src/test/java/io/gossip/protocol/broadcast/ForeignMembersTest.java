@@ -88,7 +88,7 @@ class ForeignMembersTest {
   void noticesDoNotStayQueuedForForeignMembers() {
     addForeign(1);
     peer.ours("peer", 2);
-    assertTrue(peer.layerDoor().broadcast(new Notice(1, "self", true, Bytes.EMPTY)));
+    assertTrue(peer.layerDoor().broadcast(new Notice(1, "self", true, Bytes.EMPTY, "")));
     peer.rules.gossiper().due(peer.now, out);
     assertTrue(peer.core.lanes().isEmpty(Lane.NOTICE));
   }

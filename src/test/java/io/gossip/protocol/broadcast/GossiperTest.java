@@ -112,7 +112,7 @@ class GossiperTest {
     peer.core.members().saidOurs(said);
     peer.rules.gossiper().due(peer.now, peer.out);
     assertEquals(List.of(), peer.out.packets, "nothing waits");
-    peer.core.lanes().add(lane, Fixture.ENCODER.encode(new Notice(1, "x", true, Bytes.EMPTY)));
+    peer.core.lanes().add(lane, Fixture.ENCODER.encode(new Notice(1, "x", true, Bytes.EMPTY, "")));
     peer.rules.gossiper().due(peer.now, peer.out);
     assertFalse(peer.core.lanes().isEmpty(lane));
     assertEquals(1, peer.out.packets.size());
@@ -126,7 +126,7 @@ class GossiperTest {
   @Test
   void stateReachesAPeerWithTheTick() {
     Entry ours = peer.ours("ours", 1);
-    Notice state = new Notice(1, "x", true, Bytes.EMPTY);
+    Notice state = new Notice(1, "x", true, Bytes.EMPTY, "");
     peer.core.lanes().add(Lane.STATE, Fixture.ENCODER.encode(state));
     assertEquals(List.of(ours.address()), hearers());
     assertEquals(state, out.packets.get(0).first(Notice.class));

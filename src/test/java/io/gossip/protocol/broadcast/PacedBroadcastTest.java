@@ -42,14 +42,14 @@ class PacedBroadcastTest {
   }
 
   private static Notice notice(long id) {
-    return new Notice(id, "self", true, Bytes.EMPTY);
+    return new Notice(id, "self", true, Bytes.EMPTY, "");
   }
 
   /** Offers messages that need a packet each until one is refused, and sends those before it. */
   private void send(long now, int most) {
     door.at(now);
     for (int i = 0; i < most; i++) {
-      Notice notice = new Notice(offered + 1, "self", true, Bytes.EMPTY);
+      Notice notice = new Notice(offered + 1, "self", true, Bytes.EMPTY, "");
       Encoded message = new Encoded(notice, new byte[700]);
       if (!push.admit(now, Lane.NOTICE, message)) {
         break;

@@ -242,7 +242,8 @@ class ContactsTest {
     assertEquals(List.of(watch, 40L), out.closed);
     out.clear();
     peer.core.broadcast("x", new Suspect(1, "x", "self"));
-    peer.core.broadcast(Lane.NOTICE, Fixture.ENCODER.encode(new Notice(1, "x", true, Bytes.EMPTY)));
+    peer.core.broadcast(
+        Lane.NOTICE, Fixture.ENCODER.encode(new Notice(1, "x", true, Bytes.EMPTY, "")));
     peer.rules.eagerPush().due(peer.now, out);
     peer.rules.gossiper().due(peer.now, out);
     peer.reviewWatches();
@@ -323,7 +324,7 @@ class ContactsTest {
       peer.core.members().announced(member, false);
       peer.core.members().saidOurs(member);
       out.clear();
-      Notice large = new Notice(1, "self", false, Bytes.ofText("x".repeat(5_000)));
+      Notice large = new Notice(1, "self", false, Bytes.ofText("x".repeat(5_000)), "");
       peer.layerDoor().tell(Fixture.FIRST, large, out);
       assertEquals(1, out.streams.size());
       Ping asked = (Ping) out.streams.get(0).request();

@@ -31,7 +31,7 @@ class GreetingsTest {
   }
 
   private static Notice notice(int id) {
-    return new Notice(id, "self", false, Bytes.EMPTY);
+    return new Notice(id, "self", false, Bytes.EMPTY, "");
   }
 
   @Test

@@ -34,7 +34,7 @@ class MaintenanceLimitsTest {
   @ParameterizedTest
   @CsvSource({"0, false", "1, true", "608400000, true", "608400001, false"})
   void aWindowMustEndWithinSevenDaysAndAnHour(long millis, boolean accepted) {
-    assertEquals(accepted, hear(new Away(peer.now + millis)));
+    assertEquals(accepted, hear(new Away(peer.now + millis, 0)));
     assertEquals(accepted ? 1 : 0, out.wakeups.size());
   }
 
@@ -56,14 +56,14 @@ class MaintenanceLimitsTest {
 
   @Test
   void aClaimWithoutAWindowIsAChangeOnlyWhileOneRuns() {
-    hear(new Away(1_060_000));
+    hear(new Away(1_060_000, 0));
     assertTrue(maintenance.news(1_059_999, claim(Announcement.PLAIN), member));
     assertFalse(maintenance.news(1_060_000, claim(Announcement.PLAIN), member));
   }
 
   @Test
   void anExpiredWindowIsCleared() {
-    hear(new Away(1_060_000));
+    hear(new Away(1_060_000, 0));
     maintenance.over(1_060_000, out.wakeup(Wakeup.AwayOver.class), out);
     assertEquals(0, member.awayUntil());
   }

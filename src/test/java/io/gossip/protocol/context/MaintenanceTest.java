@@ -58,8 +58,8 @@ class MaintenanceTest {
   }
 
   @Test
-  void anOlderPeerSendsOnlyTheEndTime() {
-    told(4, new Away(fixture.now + 60_000));
+  void withoutADurationTheEndTimeCounts() {
+    told(4, new Away(fixture.now + 60_000, 0));
     assertEquals(fixture.now + 60_000, member.awayUntil());
   }
 }

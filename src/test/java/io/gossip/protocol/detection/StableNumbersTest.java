@@ -41,7 +41,7 @@ class StableNumbersTest {
     assertEquals(0xf61b_0fb3, RumourId.of(new Dead(7, "node-1", "node-2")));
     assertEquals(0xe065_28c6, RumourId.of(new Dead(7, "node-1", "node-1")));
     assertEquals(0x8101_356f, RumourId.of(new UserMessage(tags)));
-    assertEquals(0x29fa_4de6, RumourId.of(new Notice(7, "node-1", true, tags)));
+    assertEquals(0x29fa_4de6, RumourId.of(new Notice(7, "node-1", true, tags, "")));
   }
 
   /** A member must expect the same monitors as those that select it. */

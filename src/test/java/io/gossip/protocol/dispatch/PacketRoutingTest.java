@@ -41,7 +41,7 @@ class PacketRoutingTest {
 
   @Test
   void messagesOfTheUpperLayerAreDelivered() {
-    Notice notice = new Notice(1, "peer", true, Bytes.EMPTY);
+    Notice notice = new Notice(1, "peer", true, Bytes.EMPTY, "");
     Repair repair = new ViewMessage.Buckets("peer", 1, 2, List.of());
     receive(new UserMessage(Bytes.ofText("event")));
     receive(notice);

@@ -58,7 +58,7 @@ class RumoursTest {
   }
 
   private static Encoded rumour(int id) {
-    return new Encoded(new Notice(id, "a", true, Bytes.EMPTY), new byte[1]);
+    return new Encoded(new Notice(id, "a", true, Bytes.EMPTY, ""), new byte[1]);
   }
 
   @Test

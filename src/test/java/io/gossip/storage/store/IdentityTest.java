@@ -17,24 +17,24 @@ class IdentityTest {
   @Test
   void aNewStoreBeginsAtOneAndEachStartAboveTheLastBlock() {
     Identity first = Identity.opened(Optional.empty(), Optional.of("a"), BLOCK, "gossip.db");
-    assertEquals(new Identity("a", 1 + BLOCK), first);
+    assertEquals(new Identity("a", 1 + BLOCK, ""), first);
     assertEquals(
-        new Identity("a", 1 + BLOCK + 1 + BLOCK),
+        new Identity("a", 1 + BLOCK + 1 + BLOCK, ""),
         Identity.opened(Optional.of(first), Optional.empty(), BLOCK, "gossip.db"));
   }
 
   @Test
   void theNextBlockIsReservedPastTheMiddle() {
-    Identity known = new Identity("a", 1001);
+    Identity known = new Identity("a", 1001, "");
     assertEquals(known, known.covering(501, BLOCK));
-    assertEquals(new Identity("a", 2001), known.covering(502, BLOCK));
-    assertEquals(new Identity("a", 2001), known.covering(1001, BLOCK));
-    assertEquals(new Identity("a", 8000), known.covering(7000, BLOCK), "a refutation may jump");
+    assertEquals(new Identity("a", 2001, ""), known.covering(502, BLOCK));
+    assertEquals(new Identity("a", 2001, ""), known.covering(1001, BLOCK));
+    assertEquals(new Identity("a", 8000, ""), known.covering(7000, BLOCK), "a refutation may jump");
   }
 
   @Test
   void namesAreSettled() {
-    Optional<Identity> stored = Optional.of(new Identity("a", 1));
+    Optional<Identity> stored = Optional.of(new Identity("a", 1, ""));
     assertEquals("a", Identity.opened(stored, Optional.of("a"), BLOCK, "gossip.db").name());
     assertEquals("a", Identity.opened(stored, Optional.empty(), BLOCK, "gossip.db").name());
     ReplyException conflict = failure(stored, Optional.of("b"));
@@ -47,7 +47,7 @@ class IdentityTest {
 
   @Test
   void withoutADiskTheTimeKeepsIncarnationsApart() {
-    Identity known = new Identity("a", 1001);
+    Identity known = new Identity("a", 1001, "");
     Identity first = known.unstored(1_700_000_000_999L);
     Identity next = known.unstored(1_700_000_001_000L);
     assertTrue(first.reserved() >= known.reserved());
@@ -61,7 +61,7 @@ class IdentityTest {
   /** Whoever has heard of its key believes no other. */
   @Test
   void aKeyPairIsKeptOnceForAll() {
-    Identity without = new Identity("a", 7);
+    Identity without = new Identity("a", 7, "");
     Identity with = without.keeping("first");
     assertEquals(new Identity("a", 7, "first"), with);
     assertEquals(with, with.keeping("second"));
@@ -74,10 +74,10 @@ class IdentityTest {
 
   @Test
   void usedUpIncarnationsAreSaid() {
-    Identity oneLeft = new Identity("a", Identity.MAX_INCARNATION - 1);
+    Identity oneLeft = new Identity("a", Identity.MAX_INCARNATION - 1, "");
     assertEquals(
         "a", Identity.opened(Optional.of(oneLeft), Optional.empty(), BLOCK, "gossip.db").name());
-    Identity last = new Identity("a", Identity.MAX_INCARNATION);
+    Identity last = new Identity("a", Identity.MAX_INCARNATION, "");
     ReplyException failure = failure(Optional.of(last), Optional.empty());
     assertEquals(FailureCode.CONFLICT.code(), failure.failureCode());
   }

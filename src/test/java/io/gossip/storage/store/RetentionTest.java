@@ -5,6 +5,7 @@ import static io.gossip.bus.SampleMembers.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.bus.HistoryNote;
+import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEvent;
@@ -21,7 +22,7 @@ class RetentionTest {
   private static MemberEvent join(String run, long seq, long at, String name) {
     Member member = plain(name, MemberState.ALIVE, 1);
     MemberCounts counts = new MemberCounts(1, 0, 0, 0, 0);
-    return new MemberEvent(run, seq, at, MemberEventType.JOIN, member, counts, "");
+    return new MemberEvent(run, seq, at, MemberEventType.JOIN, member, counts, "", Evidence.NONE);
   }
 
   private static Batch events(MemberEvent... events) {

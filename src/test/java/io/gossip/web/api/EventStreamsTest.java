@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.client.GossipClient;
+import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEvent;
@@ -115,7 +116,8 @@ class EventStreamsTest {
           () -> Future.succeededFuture(true));
       Member failed = FakePeer.member("api-2", 2, MemberState.DEAD, 0);
       MemberCounts counts = MemberCounts.of(List.of(failed));
-      log.add(new MemberEvent("run", 1, 0, MemberEventType.FAILED, failed, counts, ""));
+      log.add(
+          new MemberEvent("run", 1, 0, MemberEventType.FAILED, failed, counts, "", Evidence.NONE));
       streams.note("user-event", JsonObject.of("name", "chat"));
       assertTrue(written.toString().matches("(?s).*member-failed.*chat.*"), written.toString());
     } finally {

@@ -11,6 +11,7 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.MemberJson;
 import io.gossip.bus.Schemas;
 import io.gossip.client.GossipClient;
+import io.gossip.member.Evidence;
 import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
@@ -158,6 +159,7 @@ class FilmRouteTest {
   private static MemberEvent event(
       String run, long seq, long at, MemberEventType type, String name, MemberState state) {
     MemberCounts counts = new MemberCounts(1, 0, 0, 0, 0);
-    return new MemberEvent(run, seq, at, type, FakePeer.member(name, 3, state, 5), counts, "");
+    return new MemberEvent(
+        run, seq, at, type, FakePeer.member(name, 3, state, 5), counts, "", Evidence.NONE);
   }
 }

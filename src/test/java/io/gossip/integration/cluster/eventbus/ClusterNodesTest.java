@@ -118,8 +118,11 @@ class ClusterNodesTest {
           assertFalse(nodes.leftInOrder(name + "@1"));
           Member left = SampleMembers.plain(name, MemberState.LEFT, 1);
           MemberCounts counts = MemberCounts.of(List.of(left));
-          nodes.changed(new MemberEvent("r", 1, 0, MemberEventType.LEAVE, left, counts, reason));
-          nodes.changed(new MemberEvent("r", 2, 0, MemberEventType.REAP, left, counts, ""));
+          nodes.changed(
+              new MemberEvent(
+                  "r", 1, 0, MemberEventType.LEAVE, left, counts, reason, Evidence.NONE));
+          nodes.changed(
+              new MemberEvent("r", 2, 0, MemberEventType.REAP, left, counts, "", Evidence.NONE));
           assertTrue(nodes.ended(name + "@1"));
           assertEquals(!name.equals("forced"), nodes.leftInOrder(name + "@1"), name);
         });
