@@ -7,13 +7,12 @@ import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.Charset;
-import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -24,16 +23,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.List;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
-/**
- * Reads text files in UTF-8 or UTF-16, with or without a byte-order mark. Other encodings are
- * rejected instead of guessed.
- */
+/** Reads and replaces text files. They are read as UTF-8, unless they have a byte-order mark. */
 public final class TextFile {
   /** The maximum file size, which allows thousands of seeds, users or scenario lines. */
   public static final int MAX_BYTES = 4 << 20;
-
-  private static final char MARK = '\ufeff';
 
   private TextFile() {}
 
@@ -59,21 +54,14 @@ public final class TextFile {
   /**
    * Decodes text and removes its byte-order mark.
    *
-   * @throws IllegalArgumentException naming the first invalid byte
+   * @throws IllegalArgumentException if the bytes are not valid in their encoding
    */
   public static String decode(byte[] bytes) {
-    Charset charset = charset(bytes);
-    ByteBuffer in = ByteBuffer.wrap(bytes);
-    CharBuffer out = CharBuffer.allocate(bytes.length + 1);
-    CoderResult result = charset.newDecoder().decode(in, out, true);
-    String text = out.flip().toString();
-    if (result.isError()) {
-      throw new IllegalArgumentException(
-          String.format(
-              "is not valid UTF-8: %s has the byte 0x%02X; save the file as UTF-8",
-              place(text), bytes[in.position()]));
+    try (Reader text = new YamlUnicodeReader(new ByteArrayInputStream(bytes))) {
+      return text.readAllAsString();
+    } catch (IOException e) {
+      throw new IllegalArgumentException("is not valid UTF-8; save the file as UTF-8", e);
     }
-    return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
   }
 
   /**
@@ -200,27 +188,5 @@ public final class TextFile {
     }
     String message = problem.getMessage();
     return message == null ? problem.toString() : message;
-  }
-
-  /** The line and column of the character that follows this text. */
-  private static String place(String text) {
-    int line = 1 + (int) text.chars().filter(c -> c == '\n').count();
-    return "line " + line + ", column " + (text.length() - text.lastIndexOf('\n'));
-  }
-
-  /** Uses the byte-order mark, or else the zero byte that each ASCII character has in UTF-16. */
-  private static Charset charset(byte[] bytes) {
-    if (bytes.length < 2) {
-      return StandardCharsets.UTF_8;
-    }
-    int first = bytes[0] & 0xff;
-    int second = bytes[1] & 0xff;
-    if ((first == 0xff && second == 0xfe) || (first != 0 && second == 0)) {
-      return StandardCharsets.UTF_16LE;
-    }
-    if ((first == 0xfe && second == 0xff) || (first == 0 && second != 0)) {
-      return StandardCharsets.UTF_16BE;
-    }
-    return StandardCharsets.UTF_8;
   }
 }

@@ -21,17 +21,22 @@ class TextFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void readsUtf8AndUtf16WithAndWithoutAByteOrderMark(String charset) {
-    assertEquals(TEXT, TextFile.decode(TEXT.getBytes(Charset.forName(charset))));
+  void followsAndRemovesAByteOrderMark(String charset) {
     assertEquals(TEXT, TextFile.decode(("\ufeff" + TEXT).getBytes(Charset.forName(charset))));
     assertEquals("", TextFile.decode("\ufeff".getBytes(Charset.forName(charset))));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {TEXT, "", "a"})
+  void readsUtf8WithoutAMark(String text) {
+    assertEquals(text, TextFile.decode(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
   @Test
-  void aLegacyEncodingIsRejectedWithThePosition() {
+  void aLegacyEncodingIsRejected() {
     byte[] bytes = ("{\n" + TEXT).getBytes(StandardCharsets.ISO_8859_1);
     assertEquals(
-        "is not valid UTF-8: line 2, column 13 has the byte 0xFC; save the file as UTF-8",
+        "is not valid UTF-8; save the file as UTF-8",
         assertThrows(IllegalArgumentException.class, () -> TextFile.decode(bytes)).getMessage());
   }
 
@@ -41,8 +46,7 @@ class TextFileTest {
     Path none = folder.resolve("none");
     assertEquals("cannot read " + none + ": no such file", message(none));
     Path old = Files.write(folder.resolve("old"), new byte[] {'a', (byte) 0xfc});
-    assertTrue(
-        message(old).startsWith(old + " is not valid UTF-8: line 1, column 2"), message(old));
+    assertTrue(message(old).startsWith(old + " is not valid UTF-8"), message(old));
   }
 
   @Test

@@ -64,8 +64,8 @@ final class CliPage {
 
       Durations:: A whole number followed by a unit, such as `200ms`, `5s`, `2m` or `1h`.
 
-      Input files:: Configuration, scenario, keyring and users files can be UTF-8 or UTF-16, with or without a
-      byte-order mark, and with any line endings. In a JSON object, a field named `//` is a comment.
+      Input files:: Configuration, scenario, keyring and users files can be UTF-8, or UTF-16 with a
+      byte-order mark, and can have any line endings. In a JSON object, a field named `//` is a comment.
 
       [#_settings_of_the_agent]
       == Agent settings

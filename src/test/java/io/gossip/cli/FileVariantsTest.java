@@ -59,9 +59,9 @@ class FileVariantsTest {
   private static Map<String, byte[]> variants(String text) {
     Map<String, byte[]> variants = new TreeMap<>();
     for (String charset : new String[] {"UTF-8", "UTF-16LE", "UTF-16BE"}) {
-      variants.put(charset, text.getBytes(Charset.forName(charset)));
       variants.put(charset + "-mark", ("\ufeff" + text).getBytes(Charset.forName(charset)));
     }
+    variants.put("UTF-8", text.getBytes(StandardCharsets.UTF_8));
     String windows = text.replace("\n", "\r\n");
     variants.put("windows", windows.getBytes(StandardCharsets.UTF_8));
     variants.put("old-mac", text.replace('\n', '\r').getBytes(StandardCharsets.UTF_8));

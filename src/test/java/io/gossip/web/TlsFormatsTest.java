@@ -10,6 +10,7 @@ import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.web.tls.TlsFiles;
 import io.vertx.core.Vertx;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,6 +101,15 @@ class TlsFormatsTest {
     WebOptions options = new WebOptions().setTlsPasswordFile(password);
     assertRefused("cannot be opened with the password", options.setTlsCertificate(file("ec.p12")));
     assertRefused("is neither PEM nor a valid", options.setTlsCertificate(password));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8", "UTF-16LE"})
+  void readsAPasswordFileAsWindowsSavesIt(Charset charset) throws Exception {
+    Path password = Files.writeString(folder.resolve("windows"), "\ufeffsecret\r\n", charset);
+    WebOptions options =
+        new WebOptions().setTlsCertificate(file("ec.p12")).setTlsPasswordFile(password.toString());
+    assertEquals(1, new TlsFiles(options).read(VERTX).chain().size());
   }
 
   private static void assertRefused(String cause, WebOptions options) {

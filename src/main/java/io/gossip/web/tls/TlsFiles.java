@@ -125,7 +125,11 @@ public final class TlsFiles {
               + options.getTlsCertificate()
               + " is not a PEM file, so it is read as a PKCS#12 or JKS key store");
     }
-    return content("tlsPasswordFile", file).toString().lines().findFirst().orElse("");
+    try {
+      return TextFile.read(Path.of(file)).lines().findFirst().orElse("");
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("tlsPasswordFile: " + e.getMessage(), e);
+    }
   }
 
   /** Vert.x decides what can be served. {@link PemIdentity} explains what it cannot. */

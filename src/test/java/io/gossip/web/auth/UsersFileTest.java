@@ -124,7 +124,7 @@ class UsersFileTest {
     Files.write(file, new byte[] {'b', (byte) 0xe4, 'r'});
     String message =
         assertThrows(IllegalArgumentException.class, () -> new UsersFile(file).read()).getMessage();
-    assertTrue(message.startsWith("users: " + file + " is not valid UTF-8: line 1"), message);
+    assertTrue(message.startsWith("users: " + file + " is not valid UTF-8"), message);
   }
 
   @Test
