@@ -135,7 +135,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
    * of other programs. Such a generated name is replaced if another live member has it.
    */
   public GossipOptions setName(String value) {
-    name = Rule.text("name", value, 255);
+    name = OptionRule.bytes("name", value, 255);
     return this;
   }
 
@@ -148,7 +148,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
    * The peer's storage, dashboard and clients must use the same one.
    */
   public GossipOptions setAddress(String value) {
-    address = Rule.text("address", Objects.requireNonNull(value, "address"), 255);
+    address = OptionRule.bytes("address", Objects.requireNonNull(value, "address"), 255);
     return this;
   }
 
@@ -172,7 +172,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
 
   /** TCP and UDP port to listen on, 0 to 65,535. 0 selects a free port. */
   public GossipOptions setPort(int value) {
-    port = Rule.range("port", value, 0, 65_535);
+    port = OptionRule.range("port", value, 0, 65_535);
     return this;
   }
 
@@ -196,7 +196,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
 
   /** Port advertised to other members, 1 to 65,535. Defaults to the listen port. */
   public GossipOptions setAdvertisePort(@Nullable Integer value) {
-    advertisePort = Rule.range("advertisePort", value, 1, 65_535);
+    advertisePort = OptionRule.range("advertisePort", value, 1, 65_535);
     return this;
   }
 
@@ -238,7 +238,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
    * single host).
    */
   public GossipOptions setProfile(String value) {
-    profile = Rule.oneOf("profile", value, List.of("lan", "wan", "local"));
+    profile = OptionRule.oneOf("profile", value, List.of("lan", "wan", "local"));
     return this;
   }
 
@@ -251,7 +251,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
    * memberlist clusters.
    */
   public GossipOptions setDialect(String value) {
-    dialect = Rule.oneOf("dialect", value, List.of("serf", "memberlist"));
+    dialect = OptionRule.oneOf("dialect", value, List.of("serf", "memberlist"));
     return this;
   }
 
@@ -265,7 +265,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
    * members cannot gossip with this peer.
    */
   public GossipOptions setTransport(String value) {
-    transport = Rule.oneOf("transport", value, List.of("auto", "tcp"));
+    transport = OptionRule.oneOf("transport", value, List.of("auto", "tcp"));
     return this;
   }
 
@@ -281,7 +281,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   public GossipOptions setLabel(String value) {
     int length = value.getBytes(StandardCharsets.UTF_8).length;
     if (length > 255) {
-      throw Rule.broken("label", "be at most 255 bytes long", length + " bytes");
+      throw OptionRule.broken("label", "be at most 255 bytes long", length + " bytes");
     }
     label = value;
     return this;
@@ -325,7 +325,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
    * never met a member or changed the keyring.
    */
   public GossipOptions setKeyring(String value) {
-    keyring = Rule.text("keyring", value, 4_096);
+    keyring = OptionRule.bytes("keyring", value, 4_096);
     return this;
   }
 
@@ -352,7 +352,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
    * created if it does not exist. Used with {@code signed}.
    */
   public GossipOptions setSigningKey(String value) {
-    signingKey = Rule.text("signingKey", value, 4_096);
+    signingKey = OptionRule.bytes("signingKey", value, 4_096);
     return this;
   }
 
@@ -420,7 +420,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
    * a slow link. A shorter one releases stalled connections sooner.
    */
   public GossipOptions setTcpTimeoutMillis(long value) {
-    tcpTimeoutMillis = Rule.range("tcpTimeoutMillis", value, 1, 600_000);
+    tcpTimeoutMillis = OptionRule.range("tcpTimeoutMillis", value, 1, 600_000);
     return this;
   }
 
@@ -459,7 +459,7 @@ public final class GossipOptions extends ProtocolOptions<GossipOptions> {
   public void checkTogether() {
     int size = TagCodecs.of(Dialect.ofText(dialect)).encode(tags).length();
     if (size > MAX_TAG_BYTES) {
-      throw Rule.broken("tags", "not exceed " + MAX_TAG_BYTES + " bytes", size + " bytes");
+      throw OptionRule.broken("tags", "not exceed " + MAX_TAG_BYTES + " bytes", size + " bytes");
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.gossip.node;
 
 import io.gossip.bus.JsonText;
+import io.gossip.bus.OptionRule;
 import io.gossip.bus.SecretFile;
 import io.gossip.bus.TextFile;
 import io.gossip.isolation.JsonFormat;
@@ -53,7 +54,7 @@ final class KeyringFile {
     // Vert.x would look in vertx.cwd and on the class path, and a missed file would be overwritten.
     if (!Files.exists(Path.of(path))) {
       if (options.getEncrypt() == null) {
-        throw Rule.broken(
+        throw OptionRule.broken(
             "keyring", "be an existing file, unless encrypt provides its first key", path);
       }
       return create(given);
@@ -114,7 +115,7 @@ final class KeyringFile {
   /** An unknown key may be that of another cluster, and must not silently replace the keyring. */
   private void requireRetired(Bytes configured) {
     if (!retired.contains(configured)) {
-      throw Rule.broken(
+      throw OptionRule.broken(
           "encrypt",
           "be one of the keys in the keyring " + path,
           "a different key; restore the previous key, or delete the keyring to use the new one");

@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import io.gossip.bus.OptionRule;
 import io.gossip.isolation.Workers;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.Signer;
@@ -173,7 +174,7 @@ final class NodeStart {
               if (options.isSigned()
                   && options.getSigningKey() == null
                   && found.equals(Optional.of(Remembered.NOTHING))) {
-                throw Rule.broken(
+                throw OptionRule.broken(
                     "signed",
                     "be used with a store that can persist the key, or with a signingKey file",
                     "true");

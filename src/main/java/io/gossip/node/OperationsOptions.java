@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import io.gossip.bus.OptionRule;
 import io.gossip.member.HostAndPort;
 import io.gossip.protocol.Setting;
 
@@ -79,7 +80,7 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
    */
   public T setCanaryIntervalMillis(Long value) {
     if (value != null && value > 0 && value < 1_000) {
-      throw Rule.broken(Setting.CANARY_INTERVAL.option(), "be 0 or at least 1000", value);
+      throw OptionRule.broken(Setting.CANARY_INTERVAL.option(), "be 0 or at least 1000", value);
     }
     canaryIntervalMillis = Rule.checked(Setting.CANARY_INTERVAL, value);
     return self();
@@ -95,7 +96,7 @@ public class OperationsOptions<T extends OperationsOptions<T>> extends StateOpti
    */
   public T setDnsServer(String value) {
     if (value != null && !HostAndPort.parse(Rule.hostAndPort("dnsServer", value), 53).literal()) {
-      throw Rule.broken("dnsServer", "be an IP address with an optional port", value);
+      throw OptionRule.broken("dnsServer", "be an IP address with an optional port", value);
     }
     dnsServer = value;
     return self();

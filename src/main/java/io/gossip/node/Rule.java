@@ -5,46 +5,20 @@ import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
 import io.gossip.protocol.Setting;
 import io.gossip.wire.Keyring;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The checks of single values; each failure names the field, the rule and the value. */
+/** Checks the peer's keys, addresses and protocol settings. {@link OptionRule} has the rest. */
 final class Rule {
   private static final Pattern ANY = Pattern.compile("0+(\\.0+){3}|[0:]*::[0:]*|0+(:0+){7}");
 
   private Rule() {}
 
   /** {@code null} stands for "not set" and passes. */
-  static <N extends Number> N range(String field, N value, long min, long max) {
-    if (value != null && (value.longValue() < min || value.longValue() > max)) {
-      String rule =
-          max == Long.MAX_VALUE ? "be at least " + min : "be between " + min + " and " + max;
-      throw broken(field, rule, value);
-    }
-    return value;
-  }
-
-  /** {@code null} stands for "not set" and passes. */
   static <N extends Number> N checked(Setting setting, N value) {
     if (value != null) {
       setting.checked(value.longValue());
-    }
-    return value;
-  }
-
-  static String oneOf(String field, String value, List<String> allowed) {
-    return OptionRule.oneOf(field, value, allowed);
-  }
-
-  /** A text whose UTF-8 form takes 1 to {@code max} bytes, or {@code null}. */
-  static String text(String field, String value, int max) {
-    if (value != null) {
-      int length = value.getBytes(StandardCharsets.UTF_8).length;
-      if (length < 1 || length > max) {
-        throw broken(field, "be 1 to " + max + " bytes long", '"' + value + '"');
-      }
     }
     return value;
   }
@@ -58,7 +32,7 @@ final class Rule {
       try {
         Keyring.ofBase64(List.of(value.strip()));
       } catch (IllegalArgumentException e) {
-        throw broken(
+        throw OptionRule.broken(
             field,
             "be 16, 24 or 32 bytes in base64, or none",
             "a string of " + value.length() + " characters");
@@ -78,7 +52,7 @@ final class Rule {
     } catch (IllegalArgumentException e) {
       // said below
     }
-    throw broken(field, "be a 32-byte public key in base64", '"' + value + '"');
+    throw OptionRule.broken(field, "be a 32-byte public key in base64", '"' + value + '"');
   }
 
   /** A host name or IP address alone. */
@@ -90,15 +64,15 @@ final class Rule {
         return value;
       }
     } catch (IllegalArgumentException e) {
-      throw broken(field, rule + " (" + e.getMessage() + ")", value);
+      throw OptionRule.broken(field, rule + " (" + e.getMessage() + ")", value);
     }
-    throw broken(field, rule, value);
+    throw OptionRule.broken(field, rule, value);
   }
 
   /** A host, or {@code null}, that is not "all addresses", which mean each host to itself. */
   static String reachable(String field, String value) {
     if (value != null && ANY.matcher(host(field, value)).matches()) {
-      throw broken(field, "be an address that other members can reach", value);
+      throw OptionRule.broken(field, "be an address that other members can reach", value);
     }
     return value;
   }
@@ -109,7 +83,7 @@ final class Rule {
       HostAndPort.parseMember(value, 0);
       return value;
     } catch (IllegalArgumentException e) {
-      throw broken(field, "be HOST or HOST:PORT (" + e.getMessage() + ")", value);
+      throw OptionRule.broken(field, "be HOST or HOST:PORT (" + e.getMessage() + ")", value);
     }
   }
 
@@ -119,11 +93,7 @@ final class Rule {
       HostAndPort.parse(value, 0);
       return value;
     } catch (IllegalArgumentException e) {
-      throw broken(field, "be HOST or HOST:PORT (" + e.getMessage() + ")", value);
+      throw OptionRule.broken(field, "be HOST or HOST:PORT (" + e.getMessage() + ")", value);
     }
-  }
-
-  static IllegalArgumentException broken(String field, String rule, Object value) {
-    return OptionRule.broken(field, rule, value);
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import io.gossip.bus.OptionRule;
 import io.gossip.bus.SecretFile;
 import io.gossip.bus.TextFile;
 import io.gossip.member.Bytes;
@@ -46,7 +47,7 @@ final class SigningKey {
     try {
       return Ed25519.of(Bytes.wrap(Base64.getDecoder().decode(text.strip())));
     } catch (IllegalArgumentException e) {
-      throw Rule.broken(
+      throw OptionRule.broken(
           "signing key",
           "be a Base64-encoded key pair of 64 bytes",
           "a string of " + text.length() + " characters");

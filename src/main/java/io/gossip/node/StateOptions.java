@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import io.gossip.bus.OptionRule;
 
 /**
  * Options for shared state. Unset options use their defaults.
@@ -53,7 +54,7 @@ public class StateOptions<T extends StateOptions<T>> extends RumourOptions<T> {
    */
   public T setStateRepairIntervalMillis(Long value) {
     if (value != null && value != 0) {
-      Rule.range("stateRepairIntervalMillis", value, 100, DAY);
+      OptionRule.range("stateRepairIntervalMillis", value, 100, DAY);
     }
     stateRepairIntervalMillis = value;
     return self();
@@ -68,7 +69,7 @@ public class StateOptions<T extends StateOptions<T>> extends RumourOptions<T> {
    * one day. Use the same value on all members.
    */
   public T setStateKeepAbsentMillis(Long value) {
-    stateKeepAbsentMillis = Rule.range("stateKeepAbsentMillis", value, 1_000, 365 * DAY);
+    stateKeepAbsentMillis = OptionRule.range("stateKeepAbsentMillis", value, 1_000, 365 * DAY);
     return self();
   }
 
@@ -82,7 +83,7 @@ public class StateOptions<T extends StateOptions<T>> extends RumourOptions<T> {
    * saves memory.
    */
   public T setStateTombstoneMillis(Long value) {
-    stateTombstoneMillis = Rule.range("stateTombstoneMillis", value, 1_000, 365 * DAY);
+    stateTombstoneMillis = OptionRule.range("stateTombstoneMillis", value, 1_000, 365 * DAY);
     return self();
   }
 
@@ -96,7 +97,7 @@ public class StateOptions<T extends StateOptions<T>> extends RumourOptions<T> {
    * live members does not fit, health is critical.
    */
   public T setStateMaxBytes(Long value) {
-    stateMaxBytes = Rule.range("stateMaxBytes", value, 65_536, Long.MAX_VALUE);
+    stateMaxBytes = OptionRule.range("stateMaxBytes", value, 65_536, Long.MAX_VALUE);
     return self();
   }
 
@@ -112,7 +113,7 @@ public class StateOptions<T extends StateOptions<T>> extends RumourOptions<T> {
    */
   public T setStateViewIntervalMillis(Long value) {
     if (value != null && value != 0) {
-      Rule.range("stateViewIntervalMillis", value, 100, DAY);
+      OptionRule.range("stateViewIntervalMillis", value, 100, DAY);
     }
     stateViewIntervalMillis = value;
     return self();
