@@ -6,7 +6,6 @@ import io.gossip.config.Placeholders.Use;
 import io.gossip.member.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +32,6 @@ public final class Expansion {
   private final String file;
   private final Map<String, String> environment;
   private final Set<String> switches;
-  private final Set<String> checkedVariables = new HashSet<>();
 
   /**
    * Creates the expansion of one file.
@@ -149,7 +147,6 @@ public final class Expansion {
       return SettingText.list(text);
     }
     if (changed && type == Map.class) {
-      MisreadVariables.warnOfJoinedTags(source(field), text);
       return SettingText.tags(text);
     }
     return text;
@@ -165,11 +162,6 @@ public final class Expansion {
                     name,
                     "${" + name + "}"));
     String text = Placeholders.expand(written, environment, use);
-    for (String variable : Placeholders.variables(written, environment, use)) {
-      if (checkedVariables.add(variable)) {
-        MisreadVariables.warnOfPlaceholder(variable, environment);
-      }
-    }
     if (use == Use.TEXT && !text.equals(written) && !SettingText.plain(text).equals(text.strip())) {
       LOG.warn(
           "{}: the quotes around the variable's content become part of the value", source(field));

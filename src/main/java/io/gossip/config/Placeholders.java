@@ -1,10 +1,8 @@
 package io.gossip.config;
 
 import io.gossip.bus.OptionRule;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,7 +30,6 @@ final class Placeholders {
   private final Use use;
   private final String text;
   private final Map<String, String> environment;
-  private final Set<String> inserted = new LinkedHashSet<>();
   private int position;
 
   private Placeholders(String text, Map<String, String> environment, Use use) {
@@ -49,20 +46,6 @@ final class Placeholders {
    */
   static String expand(String text, Map<String, String> environment, Use use) {
     return text.indexOf('$') < 0 ? text : new Placeholders(text, environment, use).read(0, true);
-  }
-
-  /** The variables whose content {@link #expand} inserts. Fails as that does. */
-  static Set<String> variables(String text, Map<String, String> environment, Use use) {
-    Placeholders placeholders = new Placeholders(text, environment, use);
-    placeholders.read(0, true);
-    return placeholders.inserted;
-  }
-
-  /** Whether the text refers to a variable, in the syntax of a shell or of Kubernetes. */
-  static boolean occurIn(String text) {
-    return START.matcher(text).find()
-        || PARENTHESES.matcher(text).find()
-        || WITHOUT_BRACES.matcher(text).find();
   }
 
   /** The first name that is written as {@code $NAME}, which is not expanded. */
@@ -110,9 +93,6 @@ final class Placeholders {
     position = start.end();
     String content = environment.getOrDefault(start.group(1), "");
     String value = use == Use.TEXT ? content.strip() : SettingText.plain(content);
-    if (used && !value.isEmpty()) {
-      inserted.add(start.group(1));
-    }
     if (start.group(2).equals(":-")) {
       String fallback = read(depth + 1, used && value.isEmpty());
       return value.isEmpty() ? fallback : value;

@@ -14,31 +14,21 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MisnamedVariablesTest {
   @ParameterizedTest
-  @CsvSource({
-    "GOSSIP_ENCRYPT_KEY, did you mean GOSSIP_ENCRYPT?",
-    "GOSSIP_ENCRYPTION_KEY, did you mean GOSSIP_ENCRYPT?",
-    "GOSSIP_KEY, did you mean GOSSIP_ENCRYPT?",
-    "GOSSIP_KEYRING_FILE, did you mean GOSSIP_KEYRING?",
-    "GOSSIP_SEEDS, did you mean GOSSIP_JOIN?",
-    "GOSSIP_SEED, did you mean GOSSIP_JOIN?",
-    "GOSSIP_JION, did you mean GOSSIP_JOIN?",
-    "gossip_join, did you mean GOSSIP_JOIN?",
-    "GOSSIP_TAG, did you mean GOSSIP_TAGS?",
-    "GOSSIP_PORT, did you mean GOSSIP_BIND?",
-    "GOSSIP_WEB_PORT, did you mean GOSSIP_WEB?",
-    "GOSSIP_WEBUSERS, did you mean GOSSIP_WEB_USERS?",
-    "GOSSIP_ADVERTISE_HOST, did you mean GOSSIP_ADVERTISE?",
-    "GOSSIP_CONFIG_FILE, did you mean GOSSIP_CONFIG?",
-    "GOSSIP_PROBE_INTERVAL, set \"probeIntervalMillis\" in the JSON object in GOSSIP_GOSSIP",
-    "GOSSIP_STORAGE_KIND, set \"kind\" in the JSON object in GOSSIP_STORAGE",
-    "GOSSIP_WEB_TLS_KEY, set \"tlsKey\" in the JSON object in GOSSIP_WEB_OPTIONS"
-  })
-  void namesTheCorrectVariableButNotTheValue(String name, String remedy) {
+  @ValueSource(
+      strings = {
+        "GOSSIP_ENCRYPT_KEY",
+        "gossip_join",
+        "GOSSIP_PORT",
+        "GOSSIP_WEB_PORT",
+        "GOSSIP_VERSION"
+      })
+  void namesAnUnknownVariableButNotItsValue(String name) {
     assertEquals(
-        List.of("ignoring unknown environment variable " + name + "; " + remedy),
+        List.of("ignoring unknown environment variable " + name),
         MisnamedVariables.warnings(Map.of(name, "secret")));
   }
 
@@ -56,10 +46,6 @@ class MisnamedVariablesTest {
     "GOSSIP_PORT_7946_TCP_PROTO, tcp",
     "GOSSIP_QUERY_NAME, load",
     "GOSSIP_SELF_NAME, a",
-    "GOSSIP_VERSION, 1",
-    "GOSSIP_HOME, /opt/gossip",
-    "GOSSIP_NAMESPACE, default",
-    "GOSSIP_, x",
     "GOSSIP_SEEDS, ''",
     "SEEDS, a"
   })

@@ -6,7 +6,6 @@ import io.gossip.bus.OptionRule;
 import io.gossip.cli.common.WrongUsage;
 import io.gossip.config.Expansion;
 import io.gossip.config.MisnamedVariables;
-import io.gossip.config.MisreadVariables;
 import io.gossip.config.Replacement;
 import io.gossip.config.Variable;
 import io.gossip.node.GossipOptions;
@@ -61,7 +60,6 @@ public final class SettingLayers {
    * empty one is not set: compose files pass on such for what nobody has set.
    */
   SettingLayers environment(Map<String, String> environment) {
-    MisreadVariables.warn(environment);
     for (AgentSetting setting : AgentSetting.values()) {
       if (setting.shared().isSet(environment)) {
         put(setting, setting.variable(), () -> setting.shared().read(environment).orElseThrow());
@@ -118,8 +116,7 @@ public final class SettingLayers {
 
   /** Returns a warning for each variable that has no effect on the agent. */
   List<String> misnamed(Map<String, String> environment) {
-    List<String> warnings =
-        new ArrayList<>(MisnamedVariables.warnings(environment, written, List.of()));
+    List<String> warnings = new ArrayList<>(MisnamedVariables.warnings(environment, written));
     if (Variable.SHARED_DATA.isSet(environment)) {
       warnings.add("ignoring GOSSIP_SHARED_DATA, which only an application supports");
     }

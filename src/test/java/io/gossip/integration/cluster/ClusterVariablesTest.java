@@ -140,7 +140,7 @@ class ClusterVariablesTest {
   void warnsOfMisnamedVariables() {
     environment.putAll(Map.of("GOSSIP_SEEDS", "a", "GOSSIP_CONFIG", "agent.json"));
     assertThat(Logged.during(() -> read("gossip: {}")))
-        .contains("did you mean GOSSIP_JOIN?", "Ignoring GOSSIP_CONFIG");
+        .contains("unknown environment variable GOSSIP_SEEDS", "Ignoring GOSSIP_CONFIG");
   }
 
   @ParameterizedTest
@@ -149,62 +149,12 @@ class ClusterVariablesTest {
     "GOSSIP_DATA_DIRECTORY, dataDirectory",
     "GOSSIP_EXPECT_NODES, expectNodes"
   })
-  void namesTheOptionThatHasNoVariable(String variable, String option) {
+  void aVariableThatTheFileUsesIsKnown(String variable, String option) {
     environment.put(variable, "2");
     assertThat(Logged.during(() -> read("{}")))
-        .contains("set \"" + option + "\" to ${" + variable + "} in the configuration file");
+        .contains("unknown environment variable " + variable);
     assertThat(Logged.during(() -> read(option + ": ${" + variable + "}")))
         .doesNotContain(variable);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      textBlock =
-          """
-          {}                                        | GOSSIP_NAME   | $(POD_NAME)               | true
-          {}                                        | GOSSIP_LABEL  | a-${POD_NAME:-b}          | true
-          {}                                        | GOSSIP_TAGS   | pod=$POD_NAME             | true
-          {}                                        | GOSSIP_GOSSIP | {"name": "${POD_NAME}"}   | true
-          gossip: {name: "${N}", label: "${N}"}     | N             | $(POD_NAME)               | true
-          gossip: {tags: {pod: "${UNSET:-${N}}"}}   | N             | $(POD_NAME)               | true
-          gossip: {name: "$${N}"}                   | N             | $(POD_NAME)               | false
-          {}                                        | GOSSIP_ON_QUERY | {"pod": "echo $POD_NAME"} | false
-          {}                                        | GOSSIP_TAGS   | price=$5                  | false
-          """)
-  void warnsOnceOfAPlaceholderInAVariable(
-      String file, String variable, String value, boolean warns) {
-    environment.put(variable, value);
-    assertThat(Logged.during(() -> read(file)).lines())
-        .noneMatch(line -> line.contains("POD_NAME"))
-        .filteredOn(line -> line.contains(variable + " contains an unexpanded placeholder"))
-        .hasSize(warns ? 1 : 0);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      textBlock =
-          """
-          role=web zone=a          | true
-          "role=web zone=a"        | true
-          a=b,role="web" zone="a"  | true
-          role= zone=a             | true
-          role=web, zone=a         | false
-          role = web server        | false
-          url=/a?b=c               | false
-          flags="a=1 b=2"          | false
-          {"flags": "a=1 b=2"}     | false
-          """)
-  void warnsOfTagsThatASpaceSeparates(String tags, boolean warns) {
-    for (String variable : List.of("GOSSIP_TAGS", "TAGS")) {
-      environment.clear();
-      environment.put(variable, tags);
-      String log = Logged.during(() -> read("gossip: {tags: '${TAGS:-}'}"));
-      assertThat(log.contains("a space does not separate tags")).as(variable).isEqualTo(warns);
-    }
   }
 
   @Test

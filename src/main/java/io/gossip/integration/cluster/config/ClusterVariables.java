@@ -3,7 +3,6 @@ package io.gossip.integration.cluster.config;
 import io.gossip.bus.OptionRule;
 import io.gossip.config.DataPaths;
 import io.gossip.config.MisnamedVariables;
-import io.gossip.config.MisreadVariables;
 import io.gossip.config.Replacement;
 import io.gossip.config.SettingText;
 import io.gossip.config.Variable;
@@ -15,12 +14,10 @@ import io.gossip.web.WebOptions;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +54,6 @@ public final class ClusterVariables {
           "Ignoring GOSSIP_CONFIG, which names an agent's file; set the system property {}",
           ConfigFile.PROPERTY);
     }
-    MisreadVariables.warn(environment);
     GossipClusterOptions result = new ClusterVariables(options, environment).applied();
     Replacement.warnOfRemoved(
         (Variable.TAGS.isSet(environment) ? Variable.TAGS : Variable.GOSSIP).variable(),
@@ -69,9 +65,7 @@ public final class ClusterVariables {
 
   /** Warns of variables that have no effect, neither by their name nor through the file. */
   static void warnIfMisnamed(JsonObject file, Map<String, String> environment) {
-    Set<String> fileOnly = new HashSet<>(OptionRule.names(GossipClusterOptions.class));
-    Arrays.stream(Variable.values()).map(Variable::key).forEach(fileOnly::remove);
-    MisnamedVariables.warnings(environment, file, fileOnly).forEach(LOG::warn);
+    MisnamedVariables.warnings(environment, file).forEach(LOG::warn);
   }
 
   /** Returns the dashboard's options with the variables applied, whether or not it has a port. */
