@@ -76,7 +76,7 @@ abstract class LayerRules {
       Pattern.compile(
           "protocol\\.(?!Swim$|LayerDoor$)\\w+"
               + "|integration\\.cluster\\.(Agreement|FencedLock|(GossipCluster|ClusteredBus)Options(Converter)?)"
-              + "|web\\.(WebOptions(Converter)?|PasswordHash|PemIdentity)");
+              + "|web\\.(WebOptions(Converter)?|PasswordHash)");
 
   static final String CORE = "member|message|protocol|serf|crdt|state|peer|keyed|singleton";
 

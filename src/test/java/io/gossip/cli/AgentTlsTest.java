@@ -120,7 +120,7 @@ class AgentTlsTest {
     done = Console.run("why", "--web", web, "--web-key", key, "a");
     assertTrue(done.err().contains("--web-key requires --web-cert"), done.err());
     done = Console.run("why", "--web", web, "--web-cert", client.certificate().toString(), "a");
-    assertTrue(done.err().contains("contains no PEM private key"), done.err());
+    assertTrue(done.err().contains("Missing -----BEGIN PRIVATE KEY"), done.err());
   }
 
   private static Console trusted(String command, String argument) {

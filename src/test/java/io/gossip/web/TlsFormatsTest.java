@@ -72,27 +72,23 @@ class TlsFormatsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "ec.crt,encrypted.key,contains an encrypted private key",
-    "rsa.crt,legacy.key,contains an encrypted private key",
-    "reversed.crt,ec.key,lists its chain in the wrong order",
-    "reversed.crt,sec1.key,lists its chain in the wrong order",
-    "unrelated.crt,ec.key,has a broken chain at certificate 2",
+    "ec.crt,encrypted.key,provide an unencrypted RSA or EC key",
+    "rsa.crt,legacy.key,provide an unencrypted RSA or EC key",
+    "ed.crt,ed.key,provide an unencrypted RSA or EC key",
+    "reversed.crt,ec.key,its certificate followed by the issuers",
+    "reversed.crt,sec1.key,its certificate followed by the issuers",
+    "unrelated.crt,ec.key,Certificate chain is not valid",
     "ec.crt,ca.key,does not match the private key",
-    "ec.crt,rsa.key,does not match the private key",
-    "ec.crt,pkcs1.key,does not match the private key",
-    "ec.crt,ca.crt,contains no PEM private key",
-    "ec.key,ec.key,contains no PEM certificate"
+    "ec.crt,rsa.key,private key algorithm does not match",
+    "ec.crt,pkcs1.key,private key algorithm does not match",
+    "ec.crt,ca.crt,Missing -----BEGIN PRIVATE KEY",
+    "ec.key,ec.key,Missing -----BEGIN CERTIFICATE"
   })
   void serverAndClientNameTheCause(String certificate, String key, String cause) {
     assertRefused(cause, options(certificate, key));
     Console done = leave("https://127.0.0.1:1", certificate, key);
     assertEquals(2, done.exit());
     assertTrue(done.err().contains(cause), done.err());
-  }
-
-  @Test
-  void serverNamesAnUnsupportedKeyType() {
-    assertRefused("unsupported type Ed25519; use an RSA or EC key", options("ed.crt", "ed.key"));
   }
 
   @Test

@@ -18,9 +18,12 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Queue;
@@ -166,9 +169,10 @@ class TlsTest {
   void expiredCertificateIsReportedAndItsExpiryIsAMetric() throws Exception {
     TestCertificate expired = TestCertificate.in(folder, "expired", "-100d");
     Instant until =
-        PemIdentity.certificates(
-                new PemIdentity.Source("", "", Files.readString(expired.certificate())))
-            .get(0)
+        ((X509Certificate)
+                CertificateFactory.getInstance("X.509")
+                    .generateCertificate(
+                        new ByteArrayInputStream(Files.readAllBytes(expired.certificate()))))
             .getNotAfter()
             .toInstant();
     new FakePeer(vertx, "gossip", "r");
@@ -198,7 +202,7 @@ class TlsTest {
     String certificate = first.certificate().toString();
     refused("tlsCertificate: - cannot be read", new WebOptions().setTlsCertificate("-"));
     refused(
-        "tlsCertificate: " + certificate + " contains no PEM private key",
+        "tlsCertificate: " + certificate + " cannot be loaded with the key in " + certificate,
         new WebOptions().setTlsCertificate(certificate));
     refused(
         "tlsKey: - cannot be read", new WebOptions().setTlsCertificate(certificate).setTlsKey("-"));

@@ -1,31 +1,18 @@
 package io.gossip.cli.common;
 
-import io.gossip.bus.TextFile;
 import io.gossip.config.SettingText;
-import io.gossip.web.PemIdentity;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.gossip.web.tls.TlsFile;
+import io.vertx.core.Vertx;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
-import java.security.cert.X509Certificate;
-import java.util.List;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /** The TLS settings with which commands connect to an agent. The host name is always verified. */
 final class WebTls {
-  private static final char[] NO_PASSWORD = new char[0];
-
   private final SSLSocketFactory sockets;
 
   private WebTls(SSLSocketFactory sockets) {
@@ -46,14 +33,15 @@ final class WebTls {
     }
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(
-          certificate == null ? null : own(certificate, key),
-          authority == null ? null : trusted(authority),
-          null);
+      if (authority == null && certificate == null) {
+        context.init(null, null, null);
+      } else {
+        load(context, authority, certificate, key);
+      }
       return new WebTls(context.getSocketFactory());
     } catch (IllegalArgumentException e) {
       throw new WrongUsage(String.valueOf(e.getMessage()));
-    } catch (GeneralSecurityException | IOException e) {
+    } catch (GeneralSecurityException e) {
       throw new WrongUsage(
           "cannot set up TLS from --web-ca, --web-cert and --web-key: " + e.getMessage());
     }
@@ -63,44 +51,35 @@ final class WebTls {
     return sockets;
   }
 
-  private static TrustManager[] trusted(String file) throws GeneralSecurityException, IOException {
-    KeyStore store = empty();
-    List<X509Certificate> authorities = PemIdentity.certificates(source("--web-ca", file));
-    for (int i = 0; i < authorities.size(); i++) {
-      store.setCertificateEntry("ca" + i, authorities.get(i));
-    }
-    TrustManagerFactory factory =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    factory.init(store);
-    return factory.getTrustManagers();
-  }
-
-  private static KeyManager[] own(String certificate, @Nullable String key)
-      throws GeneralSecurityException, IOException {
-    KeyStore store = empty();
-    PemIdentity.Source chain = source("--web-cert", certificate);
-    PemIdentity own = PemIdentity.read(chain, key == null ? chain : source("--web-key", key));
-    store.setKeyEntry("own", own.key(), NO_PASSWORD, own.chain().toArray(new Certificate[0]));
-    KeyManagerFactory factory =
-        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    factory.init(store, NO_PASSWORD);
-    return factory.getKeyManagers();
-  }
-
-  private static KeyStore empty() throws GeneralSecurityException, IOException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    return store;
-  }
-
-  private static PemIdentity.Source source(String flag, String file) {
-    Path path = SettingText.file(file);
+  /** Vert.x reads PEM files only with an instance, whose start delays the command. */
+  private static void load(
+      SSLContext context,
+      @Nullable String authority,
+      @Nullable String certificate,
+      @Nullable String key)
+      throws GeneralSecurityException {
+    Vertx vertx = SmallVertx.create(1);
     try {
-      return new PemIdentity.Source(
-          flag, file, Files.readString(path, StandardCharsets.ISO_8859_1));
-    } catch (IOException e) {
-      throw new WrongUsage(flag + ": " + file + " cannot be read: " + TextFile.reason(path, e));
+      context.init(
+          certificate == null ? null : own(vertx, certificate, key),
+          authority == null
+              ? null
+              : file("--web-ca", authority).authorities(vertx).getTrustManagers(),
+          null);
+    } finally {
+      vertx.close();
     }
+  }
+
+  private static KeyManager[] own(Vertx vertx, String certificate, @Nullable String key) {
+    TlsFile chain = file("--web-cert", certificate);
+    return new KeyManager[] {
+      chain.identity(vertx, key == null ? chain : file("--web-key", key)).keyManager()
+    };
+  }
+
+  private static TlsFile file(String flag, String path) {
+    return new TlsFile(flag, SettingText.file(path).toString());
   }
 
   /** Why a handshake failed. The JDK mentions validity dates only in a nested cause. */

@@ -320,7 +320,7 @@ public final class GossipClusterManager implements ClusterManager {
     Vertx vertx = Objects.requireNonNull(application, "init");
     configuration.source().warnOfUnreadFiles();
     LOG.info(configuration.source().summary(configuration.options().getGossip()));
-    BusSecurity.check(configuration.options(), busOptions());
+    BusSecurity.check(vertx, configuration.options(), busOptions());
     member.registerIn(vertx, configuration.address());
     Agreement own = agreement;
     DataOptions.checkForManager(configuration.options(), own != null);

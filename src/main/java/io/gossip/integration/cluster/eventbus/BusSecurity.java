@@ -1,18 +1,17 @@
 package io.gossip.integration.cluster.eventbus;
 
 import io.gossip.bus.OptionRule;
-import io.gossip.bus.TextFile;
 import io.gossip.bus.internal.Loopback;
 import io.gossip.integration.cluster.ClusteredBusOptions;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.node.GossipOptions;
-import io.gossip.web.PemIdentity;
+import io.gossip.web.tls.TlsFile;
+import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
-import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,12 +59,13 @@ public final class BusSecurity {
    * @param bus the options that Vert.x uses; {@code null} if the manager has not seen them
    * @throws IllegalArgumentException with the remedies
    */
-  public static void check(GossipClusterOptions options, @Nullable EventBusOptions bus) {
+  public static void check(
+      Vertx vertx, GossipClusterOptions options, @Nullable EventBusOptions bus) {
     ClusteredBusOptions section =
         Objects.requireNonNullElseGet(options.getEventBus(), ClusteredBusOptions::new);
     GossipOptions gossip = options.getGossip();
     if (files(section) > 0) {
-      checkFiles(section);
+      checkFiles(vertx, section);
       checkApplied(section, visible(bus));
     } else if (section.isPlain() || GossipOptions.NO_ENCRYPTION.equals(gossip.getEncrypt())) {
       return;
@@ -133,26 +133,21 @@ public final class BusSecurity {
   }
 
   /** With a key that does not match, the bus would start and then fail every handshake. */
-  private static void checkFiles(ClusteredBusOptions section) {
+  private static void checkFiles(Vertx vertx, ClusteredBusOptions section) {
     if (section.isPlain()) {
       throw OptionRule.broken("eventBus.plain", "be false if the section names TLS files", true);
     }
-    PemIdentity.read(
-        source("tlsCertificate", section.getTlsCertificate()),
-        source("tlsKey", section.getTlsKey()));
-    PemIdentity.certificates(source("tlsAuthorities", section.getTlsAuthorities()));
+    file("tlsCertificate", section.getTlsCertificate())
+        .identity(vertx, file("tlsKey", section.getTlsKey()));
+    file("tlsAuthorities", section.getTlsAuthorities()).authorities(vertx);
   }
 
-  private static PemIdentity.Source source(String field, @Nullable String file) {
+  private static TlsFile file(String field, @Nullable String file) {
     String option = "eventBus." + field;
     if (file == null) {
       throw OptionRule.broken(option, "be set together with the other TLS files", "unset");
     }
-    try {
-      return new PemIdentity.Source(option, file, TextFile.read(Path.of(file)));
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(option + ": " + e.getMessage(), e);
-    }
+    return new TlsFile(option, file);
   }
 
   private static void checkApplied(ClusteredBusOptions section, EventBusOptions bus) {

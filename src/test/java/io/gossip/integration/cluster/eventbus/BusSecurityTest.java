@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.gossip.Slow;
 import io.gossip.integration.cluster.ClusteredBusOptions;
 import io.gossip.integration.cluster.GossipClusterOptions;
+import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.metrics.MetricsOptions;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +24,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BusSecurityTest {
   private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
   private static final String MUTUAL = "'ssl':true, 'clientAuth':'REQUIRED', 'pemTrustOptions':{}";
+  private static final Vertx VERTX = Vertx.vertx();
+
+  @AfterAll
+  static void close() throws Exception {
+    VERTX.close().await(20, TimeUnit.SECONDS);
+  }
 
   @ParameterizedTest
   @CsvSource(
@@ -48,7 +57,7 @@ class BusSecurityTest {
           KEY | 'plain':true | 'ssl':true |
           KEY | 'plain':true, 'tlsKey':'k' | | eventBus.plain must be false
           'encrypt':'none' | 'tlsKey':'k' | | eventBus.tlsCertificate must be set
-          | 'tlsCertificate':'missing.crt' | | eventBus.tlsCertificate: cannot read missing.crt
+          | 'tlsCertificate':'missing.crt' | | eventBus.tlsCertificate: missing.crt cannot be read
           """)
   void theBusStaysOnLoopbackUnlessItIsSafeOrPlainByChoice(
       @Nullable String gossip,
@@ -94,7 +103,7 @@ class BusSecurityTest {
         .isThrownBy(() -> start(options, inCode))
         .withMessageContaining("Both the section eventBus and");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> BusSecurity.check(options, new EventBusOptions()))
+        .isThrownBy(() -> BusSecurity.check(VERTX, options, new EventBusOptions()))
         .withMessageContaining("Cannot apply the section eventBus");
     options.setEventBus(section.setTlsKey(certificates.section("b").getTlsKey()));
     assertThatIllegalArgumentException()
@@ -105,7 +114,7 @@ class BusSecurityTest {
   private static void start(GossipClusterOptions options, EventBusOptions bus) {
     VertxOptions given = new VertxOptions().setEventBusOptions(bus);
     BusSecurity.check(
-        options, BusSecurity.secure(given, options.getEventBus()).getEventBusOptions());
+        VERTX, options, BusSecurity.secure(given, options.getEventBus()).getEventBusOptions());
   }
 
   private static JsonObject json(@Nullable String fields) {
