@@ -161,6 +161,7 @@ class ConfigFileTest {
           """
           json | {"gossip": {"encrypt": KEY}}
           json | {"gossip": {"encrypt": "KEY" "name": "a"}}
+          json | {"gossip": {"KEY": "encrypt"}}
           json | encrypt: KEY
           yaml | gossip: {encrypt: "KEY}
           yaml | gossip: {encrypt:KEY}
