@@ -2,22 +2,19 @@ package io.gossip.bus;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.HashSet;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.ConstructNode;
+import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
-import org.snakeyaml.engine.v2.common.Anchor;
-import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
-import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.DocumentStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
@@ -25,45 +22,60 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
+import org.snakeyaml.engine.v2.resolver.ScalarResolver;
+import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 
 /**
- * Converts a YAML configuration to JSON. The type of the option, not the spelling of the value,
+ * Loads a YAML configuration as JSON. The type of the option, not the spelling of the value,
  * decides whether a scalar is a string, so a tag value such as {@code 1.10} is kept as written.
  *
- * <p>The parser only builds a node tree and never instantiates a class named in the document. Its
- * exceptions quote the source, so they are neither thrown nor attached as causes.
+ * <p>The loader's exceptions quote the source, so they are neither thrown nor attached as causes.
  */
 final class YamlText {
   private static final int MAX_DEPTH = 20;
-  private static final int MAX_ALIASES = 50;
-  private static final int MAX_VALUES = JsonText.MAX_VALUES;
-
-  /** A name that ran into its value, as in <code>{encrypt:KEY}</code>. */
-  private static final Pattern NAME_AND_VALUE = Pattern.compile("[:=\\s]");
-
-  /** An IPv6 address in brackets, which YAML reads as a list. */
-  private static final Pattern BRACKETS =
-      Pattern.compile("\\[\\p{XDigit}*+:\\p{XDigit}*+:[\\p{XDigit}:.]*+(%[\\w.-]++)?]");
-
-  /** An unquoted IPv6 address in brackets, or one whose last colon makes it a field name. */
-  private static final Pattern ADDRESS =
-      Pattern.compile("(?<=[\\s,\\[])(" + BRACKETS + "|[\\p{XDigit}:]{0,37}::(?=\\s|$))");
-
-  /** An unquoted reference to a variable, whose braces are syntax inside [] and {}. */
-  private static final Pattern REFERENCE = Pattern.compile("(?<![\"'])\\$\\{");
-
-  private static final String QUOTE_ADDRESS = "quote the address, as in \"[fd00::1]:7946\"";
+  private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
   /** Options that identify a member, a cluster or data, so that no character may be dropped. */
   private static final Set<String> VERBATIM =
       Set.of("name", "label", "address", "db", "file", "dataDirectory", "keyring", "signingKey");
+
+  /** A name that ran into its value, as in <code>{encrypt:KEY}</code>. */
+  private static final Pattern NAME_AND_VALUE = Pattern.compile("[:=\\s]");
+
+  /** The problems in which the loader quotes a value, which may be a password. */
+  private static final Pattern WITH_VALUE =
+      Pattern.compile("(undefined alias|tag handle) .*", Pattern.DOTALL);
+
+  /** A name or value as it was written. The loader compares names to find duplicate fields. */
+  private record Scalar(ScalarNode node) {
+    boolean isNull() {
+      return node.getTag().equals(Tag.NULL);
+    }
+
+    /** Whether it is a block scalar, to which YAML adds a final line break. */
+    boolean endsWithLineBreak() {
+      ScalarStyle style = node.getScalarStyle();
+      return (style == ScalarStyle.LITERAL || style == ScalarStyle.FOLDED)
+          && node.getValue().endsWith("\n");
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Scalar scalar && toString().equals(scalar.toString());
+    }
+
+    @Override
+    public int hashCode() {
+      return toString().hashCode();
+    }
+
+    @Override
+    public String toString() {
+      return node.getValue();
+    }
+  }
 
   private int values;
   private long characters;
@@ -74,215 +86,144 @@ final class YamlText {
    * Reads one document.
    *
    * @param types the types of the top-level fields
-   * @throws IllegalArgumentException with the line, the column and the cause
+   * @throws IllegalArgumentException with the cause, and the position of a syntax error
    */
   static JsonObject object(String text, Map<String, Class<?>> types) {
+    Object root = load(text);
+    if (root instanceof Map<?, ?> fields) {
+      return new YamlText().mapping(fields, types, 1);
+    }
+    throw new IllegalArgumentException(
+        root == null || (root instanceof Scalar scalar && scalar.isNull())
+            ? "is empty; write {} to use the defaults"
+            : "must be a YAML mapping of the form \"name: value\"");
+  }
+
+  private static @Nullable Object load(String text) {
+    ConstructNode scalar = node -> node instanceof ScalarNode given ? new Scalar(given) : null;
     LoadSettings settings =
         LoadSettings.builder()
-            .setSchema(new CoreSchema())
-            .setAllowNonScalarKeys(true) // rejected below, with a position
+            .setSchema(
+                new FailsafeSchema() {
+                  @Override
+                  public ScalarResolver getScalarResolver() {
+                    return (value, plain) -> plain && NULLS.contains(value) ? Tag.NULL : Tag.STR;
+                  }
+                })
+            .setTagConstructors(Map.of(Tag.NULL, scalar, Tag.STR, scalar))
             .setCodePointLimit(TextFile.MAX_BYTES)
-            .setMaxAliasesForCollections(MAX_ALIASES)
             // With a smaller buffer, scanning a long value takes quadratic time.
             .setBufferSize(text.length() + 1)
             .build();
-    Node root;
     try {
       checkEvents(new Parse(settings).parseString(text));
-      root = new Compose(settings).composeString(text).orElse(null);
+      return new Load(settings).loadFromString(text);
     } catch (MarkedYamlEngineException e) {
-      int space = text.indexOf(":\u00a0"); // looks correct, and the parser reports a later line
-      throw space < 0
-          ? syntaxError(text, e)
-          : errorAt(text, space + 1, "replace the non-breaking space with a normal space");
+      String context =
+          e.getContextMark()
+              .map(start -> " (" + e.getContext() + ", line " + (start.getLine() + 1) + ")")
+              .orElse("");
+      String problem = WITH_VALUE.matcher(e.getProblem()).replaceFirst("$1; quote the value");
+      // This character is invisible, and the loader reports a later line.
+      String space =
+          text.contains(":\u00a0") ? "; replace the non-breaking space after a colon" : "";
+      throw error(
+          e.getProblemMark(), "invalid YAML: " + OptionRule.shown(problem) + context + space);
     } catch (ReaderException e) {
-      String character = String.format(Locale.ROOT, "U+%04X", e.getCodePoint());
-      throw errorAt(
-          text, text.indexOf(e.getCodePoint()), "YAML does not allow the character " + character);
+      throw new IllegalArgumentException(
+          "contains the character U+%04X, which YAML does not allow".formatted(e.getCodePoint()));
     } catch (YamlEngineException e) {
-      String problem = OptionRule.shown(String.valueOf(e.getMessage()));
-      throw new IllegalArgumentException("is not valid YAML: " + problem);
+      throw new IllegalArgumentException("is not valid YAML: " + OptionRule.shown(e.getMessage()));
     }
-    if (root == null || root.getTag().equals(Tag.NULL)) {
-      throw new IllegalArgumentException("is empty; write {} to use the defaults");
-    }
-    if (!(root instanceof MappingNode mapping)) {
-      throw error(root.getStartMark(), "expected a YAML mapping of the form \"name: value\"");
-    }
-    return new YamlText().mapping(mapping, types, 1);
   }
 
-  /** Enforces the limits before the tree is built, because building it is recursive. */
+  /**
+   * Runs before the loader, which is recursive, limits neither depth nor size, and drops a value
+   * that it takes for a tag or an anchor.
+   */
   private static void checkEvents(Iterable<Event> events) {
-    Set<Anchor> anchors = new HashSet<>();
-    int documents = 0;
     int depth = 0;
-    int aliases = 0;
     int nodes = 0;
     for (Event event : events) {
-      Optional<Mark> at = event.getStartMark();
-      if (event instanceof DocumentStartEvent && ++documents > 1) {
-        throw error(at, "found a second YAML document; the file must contain only one");
-      }
-      if (event instanceof AliasEvent alias) {
-        checkLimit(at, ++aliases, MAX_ALIASES, "aliases");
-        if (!anchors.contains(alias.getAlias())) {
-          throw error(at, "undefined alias; quote a value that starts with *");
-        }
-      } else if (event instanceof NodeEvent node) {
-        checkLimit(at, ++nodes, MAX_VALUES, "values");
-        checkSupported(node);
-        node.getAnchor().ifPresent(anchors::add);
-      }
-      if (event instanceof CollectionStartEvent) {
-        checkLimit(at, ++depth, MAX_DEPTH, "levels of nesting");
+      Optional<String> tag = Optional.empty();
+      if (event instanceof CollectionStartEvent collection) {
+        checkLimit(++depth, MAX_DEPTH, "levels of nesting");
+        tag = collection.getTag();
       } else if (event instanceof CollectionEndEvent) {
         depth--;
+      } else if (event instanceof ScalarEvent scalar) {
+        tag = scalar.getTag().filter(name -> !name.equals(Tag.STR.getValue()));
+        if (scalar.isPlain() && scalar.getValue().isEmpty() && scalar.getAnchor().isPresent()) {
+          throw error(
+              event.getStartMark(), "anchor has no value; quote a value that starts with &");
+        }
       }
-    }
-  }
-
-  private static void checkSupported(NodeEvent node) {
-    Optional<String> tag = Optional.empty();
-    if (node instanceof CollectionStartEvent collection) {
-      tag = collection.getTag();
-    } else if (node instanceof ScalarEvent scalar) {
-      tag = scalar.getTag().filter(name -> !name.equals(Tag.STR.getValue()));
-      if (scalar.isPlain() && scalar.getValue().equals("<<")) {
-        throw error(node.getStartMark(), "merge keys (<<) are not supported; list each field");
+      if (tag.isPresent()) {
+        throw error(
+            event.getStartMark(),
+            "YAML tags other than !!str are not supported; quote a value that starts with !");
       }
-      if (scalar.isPlain() && scalar.getValue().isEmpty() && scalar.getAnchor().isPresent()) {
-        throw error(node.getStartMark(), "anchor has no value; quote a value that starts with &");
+      if (event instanceof NodeEvent) {
+        checkLimit(++nodes, JsonText.MAX_VALUES, "values");
       }
-    }
-    if (tag.isPresent()) {
-      throw error(
-          node.getStartMark(),
-          "YAML tags other than !!str are not supported; quote a value that starts with !");
     }
   }
 
   /** Converts a mapping of options or, if there are no types, of strings. */
-  private JsonObject mapping(MappingNode node, Map<String, Class<?>> types, int depth) {
+  private JsonObject mapping(Map<?, ?> fields, Map<String, Class<?>> types, int depth) {
     JsonObject object = new JsonObject();
     boolean options = !types.isEmpty();
-    for (NodeTuple field : node.getValue()) {
-      Optional<Mark> at = field.getKeyNode().getStartMark();
-      if (!(field.getKeyNode() instanceof ScalarNode key)) {
-        throw error(
-            at,
-            isAddress(field.getKeyNode())
-                ? QUOTE_ADDRESS
-                : "a field name must be a string; quote a value that starts with {");
-      }
-      String name = count(key).getValue();
-      Node value = field.getValueNode();
-      boolean nameOnly = node.getFlowStyle() == FlowStyle.FLOW && key.isPlain() && isAbsent(value);
-      if (((options || nameOnly) && NAME_AND_VALUE.matcher(name).find())
-          || (options && !OptionRule.shown(name).equals(name))) {
-        throw error(at, "expected \"name: value\", with a space after the colon");
-      }
-      if (object.containsKey(name)) {
-        throw error(at, "duplicate field \"" + OptionRule.shown(name) + "\"");
-      }
-      if (types.get(name) == String.class && isAddress(value)) {
-        throw error(value.getStartMark(), QUOTE_ADDRESS);
-      }
-      if (options && VERBATIM.contains(name) && endsWithLineBreak(value)) {
-        throw error(
-            value.getStartMark(),
-            name + " must not end with a line break; write it on one line, or use |- or >-");
-      }
-      boolean unset = options && value.getTag().equals(Tag.NULL);
-      object.put(name, unset ? null : value(value, types.getOrDefault(name, String.class), depth));
-    }
+    fields.forEach(
+        (key, value) -> {
+          ScalarNode at = ((Scalar) key).node();
+          String name = counted(at.getValue());
+          boolean unset = value instanceof Scalar scalar && scalar.isNull();
+          if ((options || (unset && at.isPlain())) && NAME_AND_VALUE.matcher(name).find()) {
+            throw error(
+                at.getStartMark(), "expected \"name: value\", with a space after the colon");
+          }
+          if (options
+              && VERBATIM.contains(name)
+              && value instanceof Scalar text
+              && text.endsWithLineBreak()) {
+            throw error(
+                text.node().getStartMark(),
+                name + " must not end with a line break; write it on one line, or use |- or >-");
+          }
+          Class<?> type = types.getOrDefault(name, String.class);
+          object.put(name, options && unset ? null : value(value, type, depth));
+        });
     return object;
   }
 
-  private Object value(Node node, Class<?> type, int depth) {
-    if (node instanceof ScalarNode scalar) {
-      return scalar(count(scalar), type);
+  private Object value(Object value, Class<?> type, int depth) {
+    if (value instanceof Scalar scalar) {
+      String text = counted(scalar.toString());
+      boolean oneLine = scalar.endsWithLineBreak() && text.lines().count() == 1;
+      return ConfigReader.typed(oneLine ? text.substring(0, text.length() - 1) : text, type);
     }
     // Aliases can make the tree deeper and larger than its source, or circular.
-    checkLimit(node.getStartMark(), depth + 1, MAX_DEPTH, "levels of nesting");
-    checkLimit(node.getStartMark(), ++values, MAX_VALUES, "values");
-    if (node instanceof MappingNode mapping) {
-      return mapping(mapping, ConfigReader.fieldTypes(type), depth + 1);
+    checkLimit(depth + 1, MAX_DEPTH, "levels of nesting");
+    checkLimit(++values, JsonText.MAX_VALUES, "values");
+    if (value instanceof Map<?, ?> fields) {
+      return mapping(fields, ConfigReader.fieldTypes(type), depth + 1);
     }
     JsonArray array = new JsonArray();
-    for (Node item : ((SequenceNode) node).getValue()) {
-      if (isAddress(item)) {
-        throw error(item.getStartMark(), QUOTE_ADDRESS);
-      }
-      array.add(value(item, String.class, depth + 1));
-    }
+    ((List<?>) value).forEach(item -> array.add(value(item, String.class, depth + 1)));
     return array;
   }
 
-  private static Object scalar(ScalarNode node, Class<?> type) {
-    String text = node.getValue();
-    if (endsWithLineBreak(node) && text.lines().count() == 1) {
-      return text.substring(0, text.length() - 1);
-    }
-    return node.isPlain() ? ConfigReader.typed(text, type) : text;
+  private String counted(String text) {
+    characters += text.length();
+    checkLimit(++values, JsonText.MAX_VALUES, "values");
+    checkLimit(characters, TextFile.MAX_BYTES, "characters");
+    return text;
   }
 
-  /** Whether it is a block scalar, to which YAML adds a final line break. */
-  private static boolean endsWithLineBreak(Node node) {
-    return node instanceof ScalarNode scalar
-        && (scalar.getScalarStyle() == ScalarStyle.LITERAL
-            || scalar.getScalarStyle() == ScalarStyle.FOLDED)
-        && scalar.getValue().endsWith("\n");
-  }
-
-  private static boolean isAddress(Node node) {
-    return node instanceof SequenceNode list
-        && list.getValue().size() == 1
-        && list.getValue().get(0) instanceof ScalarNode item
-        && BRACKETS.matcher("[" + item.getValue() + "]").matches();
-  }
-
-  private static boolean isAbsent(Node node) {
-    return node instanceof ScalarNode scalar && scalar.isPlain() && scalar.getValue().isEmpty();
-  }
-
-  private ScalarNode count(ScalarNode node) {
-    characters += node.getValue().length();
-    checkLimit(node.getStartMark(), ++values, MAX_VALUES, "values");
-    checkLimit(node.getStartMark(), characters, TextFile.MAX_BYTES, "characters");
-    return node;
-  }
-
-  private static void checkLimit(Optional<Mark> at, long count, int limit, String what) {
+  private static void checkLimit(long count, int limit, String what) {
     if (count > limit) {
-      throw error(at, "the document exceeds the limit of " + limit + " " + what);
+      throw new IllegalArgumentException("exceeds the limit of " + limit + " " + what);
     }
-  }
-
-  private static IllegalArgumentException syntaxError(
-      String text, MarkedYamlEngineException failure) {
-    Optional<Mark> at = failure.getProblemMark();
-    String line = at.flatMap(mark -> text.lines().skip(mark.getLine()).findFirst()).orElse("");
-    if (ADDRESS.matcher(line).find()) {
-      return error(at, QUOTE_ADDRESS);
-    }
-    if (String.valueOf(failure.getContext()).contains("flow") && REFERENCE.matcher(line).find()) {
-      return error(at, "inside [] or {}, quote a value that contains ${NAME}");
-    }
-    String problem = "invalid YAML: " + OptionRule.shown(failure.getProblem());
-    String context = failure.getContext();
-    Optional<Mark> start = failure.getContextMark();
-    if (context != null && !context.isEmpty() && start.isPresent()) {
-      problem += " (" + context + " that starts on line " + (start.get().getLine() + 1) + ")";
-    }
-    return error(at, problem);
-  }
-
-  private static IllegalArgumentException errorAt(String text, int index, String problem) {
-    String before = text.substring(0, Math.max(0, index));
-    long line = 1 + before.chars().filter(c -> c == '\n').count();
-    int column = before.length() - before.lastIndexOf('\n');
-    return new IllegalArgumentException("line " + line + ", column " + column + ": " + problem);
   }
 
   private static IllegalArgumentException error(Optional<Mark> at, String problem) {

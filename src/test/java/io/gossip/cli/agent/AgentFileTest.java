@@ -147,8 +147,8 @@ class AgentFileTest {
           gossip:; seeds: ${S:-a,fd00::1}:7946 ~ write "[${NAME}]:PORT"
           gossip:; label: $(POD) ~ "gossip.label" in FILE: $(POD) is not expanded
           gossip:; watchers: ${N:-many} ~ watchers must be a whole number
-          tags: {zone: ${ZONE}} ~ inside [] or {}, quote a value that contains ${NAME}
-          join: [${SEED}] ~ inside [] or {}, quote a value that contains ${NAME}
+          tags: {zone: ${ZONE}} ~ line 1, column 15: invalid YAML
+          join: [${SEED}] ~ line 1, column 9: invalid YAML
           tags:; role: web; encrypt: KEY ~ "tags" in FILE: contains the entry "encrypt"
           gossip:; tags:;  encrypt: ${K:-KEY} ~ "gossip.tags" in FILE: contains the entry "encrypt"
           onQuery:; load: uptime; encrypt: KEY ~ "onQuery" in FILE: contains the entry "encrypt"
@@ -164,18 +164,18 @@ class AgentFileTest {
           {"gossip": {"tags": {"canary": true}}} ~ in which "canary" is a boolean; quote it
           tags: {roles: [a, b]} ~ in which "roles" is an array
           {"join": ["a", 7946]} ~ in which item 2 is a number
-          bind: [::]:7946 ~ quote the address
-          bind: [::1] ~ quote the address
-          join:; - [fd00::1]:7946 ~ quote the address
-          join:; - [fd00::1] ~ quote the address
-          join: [[fd00::1]:7946] ~ quote the address
-          gossip:; host: :: ~ quote the address
-          gossip:; host: [::] ~ quote the address
+          bind: [::]:7946 ~ line 1, column 8: invalid YAML
+          bind: [fd00::1] ~ "bind" in FILE: must be a string, was an array
+          join:; - [fd00::1]:7946 ~ line 2, column 13: invalid YAML
+          join:; - [fd00::1] ~ in which item 1 is an array
+          join: [[fd00::1]:7946] ~ is not valid YAML
+          gossip:; host: :: ~ line 2, column 9: invalid YAML
+          gossip:; host: [::] ~ line 2, column 9: invalid YAML
           """)
   void rejectsWithTheCause(String text, String message) {
     WrongUsage failure = assertThrows(WrongUsage.class, () -> read(text.replace("KEY", KEY)));
     assertThat(failure.getMessage())
-        .contains(message.replace("FILE", file().toString()))
+        .contains(message.replace("FILE", file(text).toString()))
         .doesNotContain(KEY.substring(0, 8));
   }
 
@@ -342,8 +342,9 @@ class AgentFileTest {
   @Test
   void aVariableThatTheFileUsesIsNotMisnamed() throws IOException {
     environment.putAll(Map.of("GOSSIP_KEY", KEY, "GOSSIP_SEEDS", "a", "GOSSIP_PORT", "1"));
-    Files.writeString(file(), "encrypt: ${GOSSIP_KEY}\njoin: ${GOSSIP_SEEDS:-b}");
-    assertThat(new SettingLayers().file(file(), environment).misnamed(environment))
+    String text = "encrypt: ${GOSSIP_KEY}\njoin: ${GOSSIP_SEEDS:-b}";
+    Files.writeString(file(text), text);
+    assertThat(new SettingLayers().file(file(text), environment).misnamed(environment))
         .singleElement()
         .asString()
         .contains("GOSSIP_PORT");
@@ -372,16 +373,17 @@ class AgentFileTest {
   }
 
   /** Without the underscore, a path under a random directory can resemble a key and be masked. */
-  private Path file() {
-    return folder.resolve("_agent");
+  private Path file(String text) {
+    return folder.resolve(text.startsWith("{") ? "_agent.json" : "_agent.yaml");
   }
 
   private AgentSettings read(String text) {
     try {
-      Files.writeString(file(), text.replace(';', '\n'));
+      Files.writeString(file(text), text.replace(';', '\n'));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return AgentSettings.of(new SettingLayers().file(file(), environment).environment(environment));
+    return AgentSettings.of(
+        new SettingLayers().file(file(text), environment).environment(environment));
   }
 }

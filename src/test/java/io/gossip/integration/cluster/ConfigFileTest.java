@@ -114,23 +114,27 @@ class ConfigFileTest {
       quoteCharacter = '`',
       textBlock =
           """
-          voters: 3;voters: 5 | line 2, column 1: duplicate field "voters"
-          gossip:; tags: {1: a, '1': b} | line 2, column 15: duplicate field "1"
+          voters: 3;voters: 5 | line 2, column 1: invalid YAML: found duplicate key voters
+          gossip:; tags: {1: a, '1': b} | line 2, column 15: invalid YAML: found duplicate key 1
+          gossip: {tags: {null: a, 'null': b}} | found duplicate key null
           voters: 03 | voters must be
           voters: '3x' | voters must be
           startAlone: maybe | startAlone must be true or false
-          voters: 3;---;voters: 5 | line 2, column 1: found a second YAML document
+          voters: 3;---;voters: 5 | line 2, column 1: invalid YAML: but found another document
           gossip: !!java.io.File [a] | line 1, column 9: YAML tags other than !!str
+          gossip: !!str [a] | YAML tags other than !!str
           gossip: {label: !blue } | YAML tags other than !!str
+          gossip: {label: !ENV_VARIABLE a} | YAML tags other than !!str
           gossip: {label: &blue } | anchor has no value
           gossip: {label: *blue } | undefined alias
-          gossip: {<<: {name: a}} | merge keys
-          gossip: {name: {{ name }}} | a field name must be a string
+          gossip: {<<: {name: a}} | << is not a known option
+          gossip: {name: {{ name }}} | Non scalar key
           gossip: &a {tags: *a} | limit of 20 levels of nesting
+          gossip: {seeds: &a [*a]} | limit of 20 levels of nesting
           gossip:;\tname: a | line 2, column 1: invalid YAML
-          gossip:; name: a\1b | line 2, column 9: YAML does not allow the character U+0001
-          voters:\u00a03;startAlone: no | line 1, column 8: replace the non-breaking space
-          - a | expected a YAML mapping
+          gossip:; name: a\1b | contains the character U+0001
+          voters:\u00a03;startAlone: no | replace the non-breaking space
+          - a | must be a YAML mapping
           `# Only a comment` | is empty
           """)
   void rejectsInvalidYaml(String lines, String message) {
@@ -140,7 +144,7 @@ class ConfigFileTest {
   @Test
   void enforcesTheLimits() {
     assertThat(failure(YAML, "a: " + "[".repeat(100_000))).contains("20 levels of nesting");
-    assertThat(failure(YAML, "a: &a x\nb: [" + "*a,".repeat(51) + "]")).contains("50 aliases");
+    assertThat(failure(YAML, "a: &a [x]\nb: [" + "*a,".repeat(51) + "]")).contains("aliases", "50");
     assertThat(failure(YAML, "a:\n" + "- x\n".repeat(100_000))).contains("100000 values");
     assertThat(failure(YAML, "#".repeat(TextFile.MAX_BYTES + 1))).contains("4194304 bytes");
     assertThat(failure(YAML, "a: &a " + "x".repeat(1 << 20) + "\nb: [*a, *a, *a, *a]"))
@@ -183,6 +187,14 @@ class ConfigFileTest {
     StringWriter trace = new StringWriter();
     failure.printStackTrace(new PrintWriter(trace));
     assertThat(trace.toString()).doesNotContain(KEY.substring(0, 8), "REDACTED");
+  }
+
+  /** Unlike a cluster key, a password has no form by which it could be masked. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"*hunter2", "!hunter2", "!hunter2!x y", "&hunter2", "'hunter2", "{a:hunter2}"})
+  void yamlErrorsQuoteNoValue(String value) {
+    assertThat(failure(YAML, "gossip:\n tags:\n  password: " + value)).doesNotContain("hunter2");
   }
 
   @Test
