@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Internal: reads the configuration files of the agent and the cluster manager, in JSON or YAML.
+ * Internal: reads the configuration files of the agent and the cluster manager. A name that ends in
+ * {@code .json} is JSON, and any other is YAML.
  *
  * <p>Duplicate fields are rejected, and the fields {@code "//"} and {@code "$schema"} are ignored.
  * Every failure is an {@link IllegalArgumentException} that names the file and, for a syntax error,
@@ -105,33 +106,13 @@ public final class ConfigReader {
     return typed == null ? text : typed;
   }
 
+  /** YAML also reads plain JSON, so both can come from a name such as /dev/stdin. */
   private JsonObject parse(String name, String text) {
+    boolean json = name.toLowerCase(Locale.ROOT).endsWith(".json");
     try {
-      return withoutComments(decode(name.toLowerCase(Locale.ROOT), text));
+      return withoutComments(json ? JsonText.limitedObject(text) : YamlText.object(text, types));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(name + " " + e.getMessage(), e);
-    }
-  }
-
-  /** The extension selects the format. For other names, such as /dev/stdin, the content does. */
-  private JsonObject decode(String name, String text) {
-    String content = text.strip();
-    boolean resemblesJson = content.isEmpty() || "{[/".indexOf(content.charAt(0)) >= 0;
-    if (!resemblesJson && !name.endsWith(".json")) {
-      return YamlText.object(text, types);
-    }
-    try {
-      // Also for a YAML file: JSON with comments or tabs is not always valid YAML.
-      return JsonText.limitedObject(text);
-    } catch (IllegalArgumentException e) {
-      if (name.endsWith(".yaml") || name.endsWith(".yml")) {
-        return YamlText.object(text, types);
-      }
-      if (resemblesJson) {
-        throw e;
-      }
-      throw new IllegalArgumentException(
-          e.getMessage() + "; if the file is YAML, change its extension to .yaml", e);
     }
   }
 

@@ -36,9 +36,13 @@ class ConfigFileTest {
   @ParameterizedTest
   @ValueSource(strings = {JSON, YAML, "vertx-gossip.yml"})
   void ignoresCommentsAndTheSchemaField(String name) throws IOException {
-    String json =
-        "{\n\t\"$schema\": \"x\", /* c */ \"gossip\": {\"//\": [\"c\"], \"name\": \"a\"}}";
+    String json = "{\n\t\"$schema\": \"x\", \"gossip\": {\"//\": [\"c\"], \"name\": \"a\"}}";
     assertEquals("a", read(name, json).getGossip().getName());
+  }
+
+  @Test
+  void aJsonFileMayHaveBlockComments() throws IOException {
+    assertEquals(5, read(JSON, "{/* c */ \"voters\": 5}").getVoters());
   }
 
   @Test
@@ -198,8 +202,8 @@ class ConfigFileTest {
   }
 
   @Test
-  void yamlInAJsonFileGetsAHint() {
-    assertThat(failure(JSON, "voters: 5")).endsWith("change its extension to .yaml");
+  void aJsonFileIsNotReadAsYaml() {
+    assertThat(failure(JSON, "voters: 5")).contains(JSON + " line 1, column ", "unquoted string");
   }
 
   @Test
@@ -209,8 +213,9 @@ class ConfigFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"voters: 5", "{\"voters\": 5}"})
-  void detectsTheFormatOfAFileWithoutAnExtension(String text) throws IOException {
+  @ValueSource(
+      strings = {"voters: 5", "{\"voters\": 5}", "{\"voters\":5}", "{\r\n\t\"voters\":\t5\r\n}"})
+  void aFileWithoutAnExtensionIsYamlWhichIncludesJson(String text) throws IOException {
     Path file = Files.writeString(folder.resolve("config"), text);
     System.setProperty(ConfigFile.PROPERTY, file.toString());
     try {
