@@ -32,7 +32,7 @@ final class PacketCall {
   PacketCall(Vertx vertx, RemoteOptions options, MemberAddress peer) {
     this.vertx = vertx;
     this.options = options;
-    this.codec = new PacketCodec(options.wire());
+    this.codec = new PacketCodec(RemoteWire.of(options));
     boolean ipv4 = peer.host().indexOf(':') < 0;
     this.any = ipv4 ? "0.0.0.0" : "::";
     this.socket = vertx.createDatagramSocket(new DatagramSocketOptions().setIpV6(!ipv4));

@@ -47,7 +47,7 @@ final class PageExchange {
     this.vertx = vertx;
     this.options = options;
     this.peer = peer;
-    this.codec = new PacketCodec(options.wire());
+    this.codec = new PacketCodec(RemoteWire.of(options));
   }
 
   Future<RemoteMembers> list() {

@@ -75,7 +75,7 @@ public final class PlainCall {
   }
 
   private GossipMessage ask(InetSocketAddress peer, GossipMessage question) {
-    StreamCodec codec = new StreamCodec(options.wire());
+    StreamCodec codec = new StreamCodec(RemoteWire.of(options));
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(options.timeoutMillis());
     try (Socket socket = new Socket()) {
       connect(socket, peer, left(end));

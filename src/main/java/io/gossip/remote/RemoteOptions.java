@@ -1,7 +1,5 @@
 package io.gossip.remote;
 
-import io.gossip.wire.Keyring;
-import io.gossip.wire.WireOptions;
 import java.util.List;
 
 /**
@@ -10,9 +8,10 @@ import java.util.List;
  * @param timeoutMillis timeout of a TCP response, and of each page over UDP, 1 to 600,000 ms
  * @param attempts number of times a page is requested within the timeout, 1 to 100; more attempts
  *     tolerate more packet loss
- * @param wire wire settings of the cluster, such as its label and keys
+ * @param label see {@link #withLabel}
+ * @param keys see {@link #withKeys}
  */
-public record RemoteOptions(long timeoutMillis, int attempts, WireOptions wire) {
+public record RemoteOptions(long timeoutMillis, int attempts, String label, List<String> keys) {
   public RemoteOptions {
     if (timeoutMillis < 1 || timeoutMillis > 600_000) {
       throw new IllegalArgumentException(
@@ -21,11 +20,13 @@ public record RemoteOptions(long timeoutMillis, int attempts, WireOptions wire) 
     if (attempts < 1 || attempts > 100) {
       throw new IllegalArgumentException("attempts must be between 1 and 100, was " + attempts);
     }
+    keys = List.copyOf(keys);
+    RemoteWire.of(label, keys); // Checks both.
   }
 
   /** Creates options for a cluster without encryption or a label, with up to four attempts. */
   public static RemoteOptions plain(long timeoutMillis) {
-    return new RemoteOptions(timeoutMillis, 4, WireOptions.PLAIN);
+    return new RemoteOptions(timeoutMillis, 4, "", List.of());
   }
 
   /**
@@ -34,7 +35,7 @@ public record RemoteOptions(long timeoutMillis, int attempts, WireOptions wire) 
    * @param label at most 255 bytes of UTF-8; empty for no label
    */
   public RemoteOptions withLabel(String label) {
-    return new RemoteOptions(timeoutMillis, attempts, wire.withLabel(label));
+    return new RemoteOptions(timeoutMillis, attempts, label, keys);
   }
 
   /**
@@ -45,7 +46,13 @@ public record RemoteOptions(long timeoutMillis, int attempts, WireOptions wire) 
    * @throws IllegalArgumentException if a key is invalid; the message does not include the key
    */
   public RemoteOptions withKeys(List<String> keys) {
-    Keyring keyring = keys.isEmpty() ? Keyring.off() : Keyring.ofBase64(keys);
-    return new RemoteOptions(timeoutMillis, attempts, wire.withKeyring(keyring));
+    return new RemoteOptions(timeoutMillis, attempts, label, keys);
+  }
+
+  /** Omits the keys. */
+  @Override
+  public String toString() {
+    return "RemoteOptions[timeoutMillis=%d, attempts=%d, label=%s]"
+        .formatted(timeoutMillis, attempts, label);
   }
 }

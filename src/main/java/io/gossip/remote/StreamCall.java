@@ -26,7 +26,7 @@ final class StreamCall {
     this.vertx = vertx;
     this.options = options;
     this.peer = peer;
-    this.reader = new StreamCodec(options.wire()).replyReader();
+    this.reader = new StreamCodec(RemoteWire.of(options)).replyReader();
   }
 
   Future<GossipMessage> ask(GossipMessage question) {
@@ -68,7 +68,7 @@ final class StreamCall {
     socket.handler(this::read);
     // Who had closed before the handlers were set is told by the write alone.
     socket
-        .write(Buffer.buffer(new StreamCodec(options.wire()).sealRequest(question)))
+        .write(Buffer.buffer(new StreamCodec(RemoteWire.of(options)).sealRequest(question)))
         .onFailure(closed -> fail(Trouble.CLOSED, "connection closed without a response"));
     return result.future();
   }

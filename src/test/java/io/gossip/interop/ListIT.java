@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.cli.Console;
-import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
@@ -13,10 +12,7 @@ import io.gossip.member.MemberState;
 import io.gossip.remote.RemoteGossipClient;
 import io.gossip.remote.RemoteMembers;
 import io.gossip.remote.RemoteOptions;
-import io.gossip.wire.Keyring;
-import io.gossip.wire.WireOptions;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -89,10 +85,7 @@ class ListIT {
   }
 
   private static RemoteOptions options(Secrecy secrecy) {
-    Keyring keyring =
-        secrecy == Secrecy.PLAIN
-            ? Keyring.off()
-            : Keyring.of(List.of(Bytes.wrap(Base64.getDecoder().decode(Secrecy.KEY))));
-    return new RemoteOptions(5_000, 1, WireOptions.PLAIN.withKeyring(keyring));
+    List<String> keys = secrecy == Secrecy.PLAIN ? List.of() : List.of(Secrecy.KEY);
+    return new RemoteOptions(5_000, 1, "", keys);
   }
 }
