@@ -65,4 +65,10 @@ public record AuditEntry(
   private static String text(Fields fields, String field) {
     return fields.has(field) ? fields.text(field) : "";
   }
+
+  /** The form in which the history stores a recovery. */
+  public static AuditEntry of(Recovery recovery) {
+    return new AuditEntry(
+        recovery.at(), "", recovery.member(), "", Recovery.ACTION, recovery.message(), "done", 200);
+  }
 }

@@ -48,11 +48,6 @@ public record Recovery(String id, long at, String member, String kept) {
         + " after a quorum loss. The latest writes may be lost";
   }
 
-  /** The form in which the history stores it. */
-  public AuditEntry toAuditEntry() {
-    return new AuditEntry(at, "", member, "", ACTION, message(), "done", 200);
-  }
-
   public JsonObject toJson() {
     JsonObject json =
         new JsonObject()

@@ -24,14 +24,7 @@ public record StateList(Map<String, StateVersion> peers, List<StateEntry> entrie
 
   /** Returns the entries of one owner. */
   public StateList of(String peer) {
-    return of(new StateListRequest(peer, ""));
-  }
-
-  /** Returns the entries that match the request. */
-  public StateList of(StateListRequest asked) {
-    Map<String, StateVersion> owners = new TreeMap<>(peers);
-    owners.keySet().removeIf(owner -> !asked.isAbout(owner));
-    return new StateList(owners, entries.stream().filter(asked::isAbout).toList());
+    return new StateListRequest(peer, "").select(this);
   }
 
   public JsonObject toJson() {

@@ -1,6 +1,9 @@
 package io.gossip.bus;
 
 import io.gossip.member.StateEntry;
+import io.gossip.member.StateVersion;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The body of {@code gossip.state.list}: {@code {"peer"?,"key"?}}.
@@ -15,5 +18,12 @@ public record StateListRequest(String peer, String key) {
 
   boolean isAbout(StateEntry entry) {
     return isAbout(entry.peer()) && (key.isEmpty() || key.equals(entry.key()));
+  }
+
+  /** Returns the entries that match this request. */
+  public StateList select(StateList all) {
+    Map<String, StateVersion> owners = new TreeMap<>(all.peers());
+    owners.keySet().removeIf(owner -> !isAbout(owner));
+    return new StateList(owners, all.entries().stream().filter(this::isAbout).toList());
   }
 }

@@ -3,9 +3,6 @@ package io.gossip.client;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.DirectRequest;
 import io.gossip.bus.EventHeard;
-import io.gossip.bus.Film;
-import io.gossip.bus.FilmRequest;
-import io.gossip.bus.ForeignTraffic;
 import io.gossip.bus.JoinResult;
 import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.LocalBus;
@@ -22,7 +19,6 @@ import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.Requests;
 import io.gossip.bus.TagUpdate;
-import io.gossip.bus.WatchesAnswer;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
 import io.gossip.bus.internal.Contexts;
@@ -36,6 +32,7 @@ import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -79,6 +76,18 @@ final class BusGossipClient implements GossipClient {
   @Override
   public Future<MemberList> members() {
     return ask(addresses.list()).map(BusGossipClient::memberList);
+  }
+
+  @Override
+  public LiveGroup group() {
+    return new LiveGroup(this, member -> true);
+  }
+
+  @Override
+  public LiveGroup group(String tag, String value) {
+    given("tag", tag);
+    given("value", value);
+    return new LiveGroup(this, member -> value.equals(member.tags().get(tag)));
   }
 
   @Override
@@ -211,8 +220,15 @@ final class BusGossipClient implements GossipClient {
   }
 
   @Override
-  public Future<QueryAnswers.Response> request(DirectRequest request) {
-    return requests.send(given("request", request));
+  public Future<Buffer> request(String member, String name, Buffer body, long timeoutMillis) {
+    given("member", member);
+    Bytes payload = Bytes.wrap(given("body", body).getBytes());
+    return request(new DirectRequest(member, name, payload, timeoutMillis))
+        .map(QueryAnswers.Response::buffer);
+  }
+
+  Future<QueryAnswers.Response> request(DirectRequest request) {
+    return requests.send(request);
   }
 
   @Override
@@ -312,12 +328,6 @@ final class BusGossipClient implements GossipClient {
   }
 
   @Override
-  public Registration onForeign(Handler<ForeignTraffic> handler) {
-    given("handler", handler);
-    return listen(addresses.foreign(), json -> handler.handle(ForeignTraffic.ofJson(json)));
-  }
-
-  @Override
   public Future<Why> why(String member) {
     return why(new WhyRequest(given("member", member), OptionalLong.empty()));
   }
@@ -331,11 +341,6 @@ final class BusGossipClient implements GossipClient {
   public Future<OthersAnswer> whyOthers(String member) {
     return bus.request(addresses.whyOthers(), new JsonObject().put("name", given("member", member)))
         .map(OthersAnswer::ofJson);
-  }
-
-  @Override
-  public Future<Film> film(FilmRequest span) {
-    return bus.request(addresses.film(), given("span", span).toJson()).map(Film::ofJson);
   }
 
   private Future<Why> why(WhyRequest request) {
@@ -364,17 +369,6 @@ final class BusGossipClient implements GossipClient {
   @Override
   public Future<JsonObject> stats() {
     return ask(addresses.stats());
-  }
-
-  @Override
-  public Future<JsonObject> drift() {
-    return ask(addresses.drift());
-  }
-
-  @Override
-  public Future<WatchesAnswer> watches(String member) {
-    return bus.request(addresses.watches(), new JsonObject().put("name", given("member", member)))
-        .map(WatchesAnswer::ofJson);
   }
 
   private Registration listen(String address, Handler<JsonObject> handler) {

@@ -35,14 +35,14 @@ import org.slf4j.LoggerFactory;
 public final class KeyOwnership {
   private static final Logger LOG = LoggerFactory.getLogger(KeyOwnership.class);
 
-  private final GossipClient client;
+  private final BusGossipClient client;
   private final LiveGroup group;
   private final OwnershipOptions options;
   private volatile Cached cached;
 
   private record Cached(List<Member> members, KeyAssignment assignment) {}
 
-  KeyOwnership(GossipClient client, LiveGroup group, OwnershipOptions options) {
+  KeyOwnership(BusGossipClient client, LiveGroup group, OwnershipOptions options) {
     this.client = client;
     this.group = group;
     this.options = new OwnershipOptions(options);

@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  * can be read from any thread. Close it when it is no longer needed.
  */
 public final class LiveGroup implements Registration {
-  private final GossipClient client;
+  private final BusGossipClient client;
   private final Predicate<Member> belongs;
   private final Promise<List<Member>> ready = Promise.promise();
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -53,7 +53,7 @@ public final class LiveGroup implements Registration {
   /** The context on which listeners are called; empty before the first list. */
   private volatile Optional<Context> context = Optional.empty();
 
-  LiveGroup(GossipClient client, Predicate<Member> belongs) {
+  LiveGroup(BusGossipClient client, Predicate<Member> belongs) {
     this.client = client;
     this.belongs = belongs;
     this.following =
@@ -170,23 +170,6 @@ public final class LiveGroup implements Registration {
     Listener listener = new Listener(handler);
     all.add(listener);
     context.ifPresent(loop -> loop.runOnContext(now -> listener.tell(current.get())));
-  }
-
-  /** Returns the member with the lowest name. */
-  public Optional<Member> first() {
-    return members.stream().findFirst();
-  }
-
-  /**
-   * Returns whether this peer has the lowest name in the list. This is true in every verticle
-   * instance of that member, and on a member that has not joined its seeds yet. To run a job once,
-   * use {@link GossipClient#singleton}.
-   *
-   * <p>The result is based on this peer's view, not on an election. During a network partition,
-   * each side has a first member, and immediately after a change there may be two or none.
-   */
-  public boolean isSelfFirst() {
-    return first().map(Member::self).orElse(false);
   }
 
   /**

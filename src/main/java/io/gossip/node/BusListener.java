@@ -1,6 +1,7 @@
 package io.gossip.node;
 
 import io.gossip.bus.Addresses;
+import io.gossip.bus.AuditEntry;
 import io.gossip.bus.ClusterMessage;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.FailureCode;
@@ -166,7 +167,7 @@ final class BusListener implements NodeListener {
 
   @Override
   public void recovered(Recovery recovery) {
-    bus.send(addresses.audit(), recovery.toAuditEntry().toJson());
+    bus.send(addresses.audit(), AuditEntry.of(recovery).toJson());
     bus.publish(addresses.recovery(), recovery.toJson());
   }
 

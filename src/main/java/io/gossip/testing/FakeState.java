@@ -162,7 +162,7 @@ final class FakeState {
 
   /** Serves a request for a list. */
   StateList list(Object body) {
-    StateList asked = list().of(StateRequests.listing(body));
+    StateList asked = StateRequests.listing(body).select(list());
     String prefix = StateRequests.prefix(body);
     Predicate<String> listed = StateRequests.live(body) ? live : owner -> true;
     Map<String, StateVersion> listedOwners = new TreeMap<>(asked.peers());

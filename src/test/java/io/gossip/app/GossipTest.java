@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.FilmRequest;
+import io.gossip.bus.PeerReads;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.client.GossipClient;
 import io.gossip.config.Logged;
@@ -88,7 +89,8 @@ class GossipTest {
 
     assertThat(statesAtStop).hasSize(4).containsOnly(MemberState.ALIVE);
     vertx = Vertx.vertx();
-    assertThat(start().await().client().film(FilmRequest.ALL).await().events())
+    start().await();
+    assertThat(PeerReads.of(vertx).film(FilmRequest.ALL).await().events())
         .anyMatch(event -> event.member().state() == MemberState.LEFT);
   }
 
@@ -217,14 +219,9 @@ class GossipTest {
   }
 
   @Test
-  void aClientSuggestsStartingAMemberOnlyIfThereIsNone() {
+  void aClientSuggestsStartingAMemberIfThereIsNone() {
     GossipClient client = GossipClient.create(vertx);
     assertThatThrownBy(() -> client.members().await()).hasMessageContaining("Gossip.start");
-
-    Gossip.start(vertx, null, peer, null).await();
-
-    assertThatThrownBy(() -> client.film(FilmRequest.ALL).await())
-        .hasMessageNotContaining("Gossip.start");
   }
 
   @Test

@@ -105,8 +105,8 @@ class StateRequestsTest {
     Schemas.assertValid("state-list-answer", list.toJson());
     assertEquals(list, StateList.ofJson(list.toJson()));
     assertEquals(0, list.of("b").entries().size());
-    assertEquals(list, list.of(new StateListRequest("", ENTRY.key())));
-    StateList others = list.of(new StateListRequest("", "another"));
+    assertEquals(list, new StateListRequest("", ENTRY.key()).select(list));
+    StateList others = new StateListRequest("", "another").select(list);
     assertEquals(0, others.entries().size());
     assertEquals(list.peers(), others.peers(), "who holds no such key is known all the same");
   }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.FilmRequest;
 import io.gossip.bus.JoinResult;
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryAnswers;
@@ -74,7 +73,6 @@ class GossipClientTest {
             client.leave(),
             client.rejoin(),
             client.tags(Map.of()),
-            client.film(FilmRequest.ALL),
             client.stats());
     for (Future<?> call : calls) {
       ReplyException failure = assertThrows(ReplyException.class, () -> await(call));

@@ -140,7 +140,7 @@ class KeyOwnershipTest {
   void aRequestReachesTheOwnerOfItsKey() throws Exception {
     gossip.join("other");
     gossip.answer("other", "echo", QueryHeard::buffer);
-    client.onQueryJson("echo", request -> Future.succeededFuture(request.json()));
+    client.onRequest("echo", Future::succeededFuture);
     KeyOwnership ownership = client.group().ownership().onChange(changes::add);
     changes.take();
     for (String key : KEYS) {

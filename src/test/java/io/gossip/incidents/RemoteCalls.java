@@ -52,7 +52,7 @@ final class RemoteCalls {
               CallKind.REQUEST,
               "GossipClient.request",
               """
-              GossipClient.request(DirectRequest) GossipClient.request(String,String,Buffer)
+              GossipClient.request(String,String,Buffer)
               GossipClient.request(String,String,Buffer,long)
               GossipClient.request(String,String,JsonObject)
               GossipClient.request(String,String,JsonObject,long)
@@ -77,7 +77,7 @@ final class RemoteCalls {
               CallKind.REQUEST_HANDLER,
               "GossipClient.onQuery",
               """
-              GossipClient.onQuery(String,Function) GossipClient.onQueryJson(String,Function)
+              GossipClient.onQuery(String,Function)
               GossipClient.onRequest(String,Function) GossipClient.onRequestBuffer(String,Function)
               """),
           service(
@@ -113,8 +113,8 @@ final class RemoteCalls {
           new Exempt(
               "Reads the memory or the store of its own peer.",
               """
-              GossipClient.members() GossipClient.self() GossipClient.stats() GossipClient.drift()
-              GossipClient.agreement() GossipClient.film(FilmRequest) GossipClient.why(String)
+              GossipClient.members() GossipClient.self() GossipClient.stats()
+              GossipClient.agreement() GossipClient.why(String)
               GossipClient.why(String,long) GossipClient.rttMillis(String)
               GossipClient.rttMillis(String,String) LiveGroup.ready() GroupFeed.filled()
               StateClient.get(String) StateClient.get(String,String) StateClient.list()
@@ -131,7 +131,7 @@ final class RemoteCalls {
               GossipClient.onEvents(Handler) GossipClient.onMessages(Handler)
               GossipClient.onEvent(String,Handler) GossipClient.onEventBuffer(String,Handler)
               GossipClient.onConflict(Handler) GossipClient.onPartition(Handler)
-              GossipClient.onForeign(Handler) GossipClient.onRecovery(Handler)
+              GossipClient.onRecovery(Handler)
               LiveGroup.onChange(Handler) LiveGroup.close() GroupFeed.close()
               Leadership.onChange(Handler) StateClient.onChange(Handler)
               SharedRegister.onChange(Handler) SharedSet.onChange(Handler)
@@ -170,7 +170,7 @@ final class RemoteCalls {
               GossipClient.everywhere() GossipClient.everywhere(long) GossipClient.listKeys()
               GossipClient.installKey(String) GossipClient.useKey(String)
               GossipClient.removeKey(String) GossipClient.whyOthers(String)
-              GossipClient.watches(String) SingletonDeployment.close()
+              SingletonDeployment.close()
               GossipClusterManager.join(Completable) GossipClusterManager.leave(Completable)
               GossipClusterManager.setNodeInfo(NodeInfo,Completable)
               GossipClusterManager.addRegistration(String,RegistrationInfo,Completable)

@@ -6,6 +6,7 @@ import io.gossip.client.KeyOwnership;
 import io.gossip.client.KeyedInstance;
 import io.gossip.client.KeyedService;
 import io.gossip.client.Registration;
+import io.gossip.client.TypedRequests;
 import io.gossip.harness.Application;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
@@ -237,7 +238,8 @@ public final class ShopApp extends VerticleBase {
   }
 
   private Future<?> direct(String request) {
-    return gossip().request(new DirectRequest(SECOND, request, Bytes.EMPTY, TIMEOUT_MILLIS));
+    return TypedRequests.send(
+        gossip(), new DirectRequest(SECOND, request, Bytes.EMPTY, TIMEOUT_MILLIS));
   }
 
   private static Future<?> rejected(Future<?> call) {

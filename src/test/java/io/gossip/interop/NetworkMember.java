@@ -1,5 +1,6 @@
 package io.gossip.interop;
 
+import io.gossip.bus.PeerReads;
 import io.gossip.client.GossipClient;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
@@ -115,7 +116,10 @@ public final class NetworkMember {
       case "conflicts" ->
           client.stats().map(stats -> stats.getJsonObject("counters").getValue("conflicts", 0));
       case "monitored" ->
-          client.self().compose(self -> client.watches(self.name())).map(ties -> ties.open());
+          client
+              .self()
+              .compose(self -> PeerReads.of(vertx).watches(self.name()))
+              .map(ties -> ties.open());
       case "event" -> client.event(argument).map("sent");
       case "events" -> Future.succeededFuture(events);
       case "failures" ->

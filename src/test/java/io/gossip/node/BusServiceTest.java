@@ -18,6 +18,7 @@ import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.client.GossipClient;
+import io.gossip.client.TypedRequests;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Future;
@@ -138,6 +139,6 @@ class BusServiceTest {
   }
 
   private Future<QueryAnswers.Response> request(String name) {
-    return client.request(new DirectRequest("a", name, Bytes.EMPTY, 20_000));
+    return TypedRequests.send(client, new DirectRequest("a", name, Bytes.EMPTY, 20_000));
   }
 }

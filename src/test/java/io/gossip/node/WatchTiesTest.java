@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
+import io.gossip.bus.PeerReads;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.WatchesAnswer;
 import io.vertx.core.eventbus.ReplyException;
@@ -41,7 +42,7 @@ class WatchTiesTest {
           Waiting.until(
               peers.vertx(),
               60,
-              () -> peers.client(name).watches(name),
+              () -> PeerReads.of(peers.vertx(), name).watches(name),
               answer ->
                   answer.open().size() == 2 && sorted(answer.watches()).equals(answer.open()));
       WatchesAnswer told = told("one", name);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.Slow;
 import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.LocalBus;
+import io.gossip.bus.PeerReads;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
 import io.gossip.bus.Recovery;
@@ -60,9 +61,8 @@ class FakeGossipTest {
   void behavesLikeARealPeer() throws Exception {
     FakeGossip fake = FakeGossip.create(vertx, "fake");
     GossipVerticle peer = peers.start(FakeGossip.SELF);
-    List<String> fromFake = transcript(client("fake"), new FakeCluster(fake));
-    List<String> fromPeer =
-        transcript(client(FakeGossip.SELF), new RealCluster(peers, peer.actualPort()));
+    List<String> fromFake = transcript("fake", new FakeCluster(fake));
+    List<String> fromPeer = transcript(FakeGossip.SELF, new RealCluster(peers, peer.actualPort()));
     assertEquals(String.join("\n", fromPeer), String.join("\n", fromFake));
   }
 
@@ -229,7 +229,8 @@ class FakeGossipTest {
     return GossipClient.create(vertx, address);
   }
 
-  private static List<String> transcript(GossipClient client, Cluster cluster) throws Exception {
+  private List<String> transcript(String address, Cluster cluster) throws Exception {
+    GossipClient client = client(address);
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     client.onMembers(
         event -> {
@@ -282,7 +283,7 @@ class FakeGossipTest {
     said.add(outcome(client.forceLeave("nobody", false)));
     said.add(outcome(client.recover()));
     said.add(outcome(client.rttMillis("nobody")));
-    said.add(outcome(client.watches("nobody")));
+    said.add(outcome(PeerReads.of(vertx, address).watches("nobody")));
     said.add(outcome(client.whyOthers("nobody")));
     said.add(outcome(client.whyOthers("b").map(others -> others.answers().keySet())));
     said.add(outcome(client.join(List.of("a:99999"))));
@@ -367,8 +368,8 @@ class FakeGossipTest {
     FakeGossip gossip = FakeGossip.create(vertx);
     gossip.join("b");
     Schemas.assertValid("stats", await(client.stats()));
-    Schemas.assertValid("drift", await(client.drift()));
-    Schemas.assertValid("watches-answer", await(client.watches("b")).toJson());
+    Schemas.assertValid("drift", await(PeerReads.of(vertx).drift()));
+    Schemas.assertValid("watches-answer", await(PeerReads.of(vertx).watches("b")).toJson());
   }
 
   @Test
@@ -381,13 +382,10 @@ class FakeGossipTest {
     BlockingQueue<List<String>> told = new LinkedBlockingQueue<>();
     web.onChange(members -> told.add(members.stream().map(Member::name).toList()));
     assertEquals(List.of("a-web", "self"), told.poll(20, TimeUnit.SECONDS));
-    assertEquals(Optional.of("a-web"), web.first().map(Member::name));
-    assertTrue(!web.isSelfFirst(), "a-web comes before self");
     gossip.suspect("a-web");
     gossip.refute("a-web");
     gossip.fail("a-web");
     assertEquals(List.of("self"), told.poll(20, TimeUnit.SECONDS), "a suspicion is no change");
-    assertTrue(web.isSelfFirst());
     gossip.join("a-web", Map.of("role", "web"));
     assertEquals(List.of("a-web", "self"), told.poll(20, TimeUnit.SECONDS));
     await(client.leave());
@@ -414,8 +412,9 @@ class FakeGossipTest {
     gossip.join("b");
     gossip.join("c");
     gossip.answer("b", "load", query -> Buffer.buffer("0.7"));
-    client.onQueryJson(
-        "load", query -> Future.succeededFuture(new JsonObject().put("of", query.from())));
+    client.onQuery(
+        "load",
+        query -> Future.succeededFuture(Bytes.ofText(JsonObject.of("of", query.from()).encode())));
     QueryAnswers answers = await(client.query(QueryRequest.of("load", Bytes.EMPTY)));
     assertEquals(List.of("self", "b", "c"), answers.acks());
     assertEquals("0.7", answers.responses().get(0).payload().text());

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
+import io.gossip.bus.PeerReads;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.Schemas;
@@ -65,7 +66,7 @@ class QuorumLossTest {
         Waiting.until(
             cluster.agent,
             60,
-            GossipClient.create(cluster.agent)::drift,
+            PeerReads.of(cluster.agent)::drift,
             all -> all.getInteger("unknown") == 0);
     assertEquals(3, drift.getInteger("same"), drift::encode);
 

@@ -197,7 +197,7 @@ public final class AgentCommand implements Callable<Integer> {
     LocalPeer peer = new LocalPeer(vertx, settings);
     Lifetime.endsWith(vertx, peer::stop);
     GossipClient client = GossipClient.create(vertx, settings.gossip().getAddress());
-    AgentLog.follow(client);
+    AgentLog.follow(vertx, settings.gossip().getAddress());
     CompletableFuture<NameConflict> outvoted = new CompletableFuture<>();
     client.onConflict(
         conflict -> {

@@ -1,8 +1,10 @@
 package io.gossip.cli.agent;
 
+import io.gossip.bus.Addresses;
 import io.gossip.bus.ForeignTraffic;
-import io.gossip.client.GossipClient;
+import io.gossip.bus.LocalBus;
 import io.gossip.member.Printable;
+import io.vertx.core.Vertx;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,8 +17,9 @@ final class AgentLog {
 
   private AgentLog() {}
 
-  static void follow(GossipClient client) {
-    client.onForeign(AgentLog::foreign);
+  static void follow(Vertx vertx, String address) {
+    new LocalBus(vertx)
+        .listen(new Addresses(address).foreign(), json -> foreign(ForeignTraffic.ofJson(json)));
   }
 
   private static void foreign(ForeignTraffic traffic) {

@@ -54,7 +54,7 @@ public final class WarmUpCommand implements Callable<Integer> {
     running.add(vertx);
     LocalPeer peer = new LocalPeer(vertx, settings);
     GossipClient client = GossipClient.create(vertx, settings.gossip().getAddress());
-    AgentLog.follow(client);
+    AgentLog.follow(vertx, settings.gossip().getAddress());
     CompletableFuture<Void> joined = new CompletableFuture<>();
     client.onMembers(
         event -> {

@@ -130,7 +130,7 @@ public final class SimulatedGroup extends VerticleBase {
     consumers.add(
         bus.serve(
             addresses.stateList(),
-            body -> Future.succeededFuture(state().of(StateRequests.listing(body)).toJson())));
+            body -> Future.succeededFuture(StateRequests.listing(body).select(state()).toJson())));
     consumers.add(
         bus.serve(
             addresses.rtt(),

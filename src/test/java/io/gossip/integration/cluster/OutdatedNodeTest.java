@@ -16,7 +16,9 @@ import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PeerProblems;
 import io.gossip.member.Problem;
+import io.gossip.node.ExtendedPeer;
 import io.gossip.node.GossipVerticle;
+import io.gossip.node.LoopbackPeers;
 import io.gossip.node.NodeListener;
 import io.gossip.raft.message.ControlMessage;
 import io.gossip.raft.message.Fragments;
@@ -59,7 +61,7 @@ class OutdatedNodeTest {
     assertThatThrownBy(member::increment)
         .hasMessageContainingAll(REFUSAL, "upgrade all nodes to 0.8.0 first");
 
-    await(old.node().leave());
+    await(LoopbackPeers.nodeOf(old).leave());
     POLL.untilEqual("the end of the finding", List.of(), () -> findings(member));
     assertThat(member.increment()).isEqualTo(1);
   }
@@ -78,12 +80,15 @@ class OutdatedNodeTest {
     raftMessages.set(0);
     // A node that takes part responds to this message with its view.
     for (var part : Fragments.of(new ControlMessage.GroupWanted().encode("old@1"), 1)) {
-      await(old.node().commands().message(ClusterMessage.payload(part.done()), "node-2"));
+      await(
+          LoopbackPeers.nodeOf(old)
+              .commands()
+              .message(ClusterMessage.payload(part.done()), "node-2"));
     }
     assertThatThrownBy(a::increment).hasMessageContaining(REFUSAL);
     assertThatThrownBy(b::increment).hasMessageContaining(REFUSAL);
 
-    await(old.node().leave());
+    await(LoopbackPeers.nodeOf(old).leave());
     assertThat(raftMessages).hasValue(0);
     for (Member member : List.of(a, b)) {
       POLL.untilEqual("the end of the finding", List.of(), () -> findings(member));
@@ -104,15 +109,17 @@ class OutdatedNodeTest {
           }
         };
     GossipVerticle old =
-        new GossipVerticle(
-            members.managers.withoutRaft().getGossip().setName("old"), List.of(counter));
-    await(members.vertx().deployVerticle(old));
+        new GossipVerticle(members.managers.withoutRaft().getGossip().setName("old"));
+    await(members.vertx().deployVerticle(new ExtendedPeer(old, List.of(counter))));
     JsonObject description = JsonObject.of("run", "1", "host", "127.0.0.1");
-    description.put("port", old.node().actualPort()).put("eventBus", false);
+    description.put("port", LoopbackPeers.nodeOf(old).actualPort()).put("eventBus", false);
     if (level > 0) {
       description.put(VertxNode.FEATURE_LEVEL, level);
     }
-    await(old.node().state().setAll(Map.of(VertxNode.KEY, Bytes.ofText(description.encode()))));
+    await(
+        LoopbackPeers.nodeOf(old)
+            .state()
+            .setAll(Map.of(VertxNode.KEY, Bytes.ofText(description.encode()))));
     return old;
   }
 

@@ -21,6 +21,7 @@ import io.gossip.bus.QueryRequest;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.internal.Contexts;
 import io.gossip.client.GossipClient;
+import io.gossip.client.TypedRequests;
 import io.gossip.member.Bytes;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
@@ -168,7 +169,7 @@ class RequestPathTest {
 
   private void assertFailAlike(int code, boolean delivered, DirectRequest request) {
     ReplyException typed =
-        assertThrows(ReplyException.class, () -> await(calling.request(request)));
+        assertThrows(ReplyException.class, () -> await(TypedRequests.send(calling, request)));
     ReplyException json =
         assertThrows(
             ReplyException.class,
@@ -538,7 +539,7 @@ class RequestPathTest {
   }
 
   private Future<QueryAnswers.Response> typed(String name, Bytes payload) {
-    return calling.request(new DirectRequest(member, name, payload, 30_000));
+    return TypedRequests.send(calling, new DirectRequest(member, name, payload, 30_000));
   }
 
   private Future<JsonObject> json(String name, Bytes payload) {

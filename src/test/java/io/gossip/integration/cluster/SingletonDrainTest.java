@@ -18,6 +18,7 @@ import io.gossip.client.KeyedInstance;
 import io.gossip.client.KeyedOptions;
 import io.gossip.client.SingletonDeployment;
 import io.gossip.client.SingletonOptions;
+import io.gossip.client.TypedRequests;
 import io.gossip.integration.cluster.ShutdownFixture.Service;
 import io.gossip.member.Bytes;
 import io.gossip.node.Waiting;
@@ -209,7 +210,8 @@ class SingletonDrainTest {
     GossipClient client = GossipClient.create(caller);
     Waiting.until(caller, 20, client::members, list -> list.members().size() == 2);
     String name = await(GossipClient.create(host).self()).name();
-    var response = client.request(new DirectRequest(name, "invoice", Bytes.EMPTY, 10_000));
+    var response =
+        TypedRequests.send(client, new DirectRequest(name, "invoice", Bytes.EMPTY, 10_000));
     await(asked.future());
     Future<Void> stopped = drain(Stop.CLOSE_VERTX);
 

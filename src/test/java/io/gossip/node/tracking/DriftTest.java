@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.BuildInfo;
+import io.gossip.bus.PeerReads;
 import io.gossip.bus.Schemas;
 import io.gossip.member.Bytes;
 import io.gossip.node.EffectiveSettings;
@@ -33,7 +34,7 @@ class DriftTest {
   @Test
   void whoeverIsAloneDiffersFromNobody() throws Exception {
     peers.start("one");
-    JsonObject drift = peers.client("one").drift().await(20, TimeUnit.SECONDS);
+    JsonObject drift = PeerReads.of(peers.vertx(), "one").drift().await(20, TimeUnit.SECONDS);
     Schemas.assertValid("drift", drift);
     assertEquals(0, drift.getInteger("same") + drift.getInteger("differ"), drift.encode());
     JsonObject version = drift.getJsonArray("versions").getJsonObject(0);

@@ -1,0 +1,29 @@
+package io.gossip.bus;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+
+/** The requests of the event bus contract for which the client has no method. */
+public record PeerReads(LocalBus bus, Addresses addresses) {
+  public static PeerReads of(Vertx vertx) {
+    return of(vertx, Addresses.DEFAULT_PREFIX);
+  }
+
+  public static PeerReads of(Vertx vertx, String address) {
+    return new PeerReads(new LocalBus(vertx), new Addresses(address));
+  }
+
+  public Future<Film> film(FilmRequest span) {
+    return bus.request(addresses.film(), span.toJson()).map(Film::ofJson);
+  }
+
+  public Future<JsonObject> drift() {
+    return bus.request(addresses.drift(), new JsonObject());
+  }
+
+  public Future<WatchesAnswer> watches(String member) {
+    return bus.request(addresses.watches(), JsonObject.of("name", member))
+        .map(WatchesAnswer::ofJson);
+  }
+}
