@@ -209,6 +209,11 @@ public record Addresses(String prefix) {
     return Operation.STATE_SET.address(prefix);
   }
 
+  /** Request: set several keys in this peer's state as one change. */
+  public String stateSetAll() {
+    return Operation.STATE_SET_ALL.address(prefix);
+  }
+
   /** Request: delete a key from this peer's state. */
   public String stateDelete() {
     return Operation.STATE_DELETE.address(prefix);

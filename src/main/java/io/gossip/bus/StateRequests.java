@@ -6,7 +6,9 @@ import io.gossip.member.StateEntry;
 import io.vertx.core.json.EncodeException;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Reads what applications ask of state; as {@link Requests}, each method returns what the request
@@ -38,6 +40,20 @@ public final class StateRequests {
       checkTransient(StateJson.value(request.value()));
     }
     return request;
+  }
+
+  /** {@code {"values"}}: an object with one or more keys, whose values are any JSON. */
+  public static Map<String, Bytes> setAll(Object body) {
+    JsonObject values = Fields.ofRequest(body, "values").object("values");
+    if (values.isEmpty()) {
+      throw Fields.wrong("values", "an object with at least one key", values);
+    }
+    Map<String, Bytes> encoded = new TreeMap<>();
+    for (String key : values.fieldNames()) {
+      JsonObject one = JsonObject.of("key", key, "value", values.getValue(key));
+      encoded.put(ownKey(Fields.of(one)), value(one));
+    }
+    return encoded;
   }
 
   private static void checkTransient(Object value) {

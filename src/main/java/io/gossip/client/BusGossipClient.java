@@ -3,6 +3,7 @@ package io.gossip.client;
 import io.gossip.bus.Addresses;
 import io.gossip.bus.DirectRequest;
 import io.gossip.bus.EventHeard;
+import io.gossip.bus.FailureCode;
 import io.gossip.bus.JoinResult;
 import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.LocalBus;
@@ -21,6 +22,7 @@ import io.gossip.bus.Requests;
 import io.gossip.bus.TagUpdate;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
+import io.gossip.bus.internal.AttachedPeer;
 import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.LocalMember;
 import io.gossip.member.Bytes;
@@ -76,6 +78,20 @@ final class BusGossipClient implements GossipClient {
   @Override
   public Future<MemberList> members() {
     return ask(addresses.list()).map(BusGossipClient::memberList);
+  }
+
+  /** Asks the peer directly, because a request on the event bus would time out. */
+  @Override
+  public Future<Void> inStep() {
+    Optional<AttachedPeer> peer = LocalMember.of(vertx, addresses.prefix()).peer();
+    if (peer.isEmpty()) {
+      return members().mapEmpty(); // A fake is always in step; without one, this fails.
+    }
+    return Contexts.onCurrent(vertx, peer.get().inStep())
+        .recover(
+            cause ->
+                Future.failedFuture(
+                    FailureCode.NOT_STARTED.failure(String.valueOf(cause.getMessage()))));
   }
 
   @Override

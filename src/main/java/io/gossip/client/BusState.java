@@ -8,12 +8,14 @@ import io.gossip.bus.LocalBus;
 import io.gossip.bus.StateJson;
 import io.gossip.bus.StateList;
 import io.gossip.crdt.ValueType;
+import io.gossip.member.SomeNames;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** State over the bus. */
 final class BusState implements StateClient {
@@ -53,6 +55,13 @@ final class BusState implements StateClient {
   }
 
   @Override
+  public Future<Void> setAll(Map<String, ?> values) {
+    JsonObject copy = new JsonObject(new TreeMap<>(given("values", values)));
+    String keys = "keys " + SomeNames.of(copy.fieldNames(), 5);
+    return change(addresses.stateSetAll(), keys, JsonObject.of("values", copy)).mapEmpty();
+  }
+
+  @Override
   public Future<StateEntry> setTransient(String key, JsonObject value) {
     JsonObject body =
         JsonObject.of("key", given("key", key), "value", given("value", value), "transient", true);
@@ -71,13 +80,17 @@ final class BusState implements StateClient {
   }
 
   private Future<JsonObject> change(String address, JsonObject body) {
+    return change(address, "key " + body.getString("key"), body);
+  }
+
+  private Future<JsonObject> change(String address, String subject, JsonObject body) {
     return bus.request(address, body)
         .map(
             reply -> {
               if (storeErrors && !reply.getBoolean("stored", true)) {
                 throw FailureCode.INTERNAL.failure(
-                    "the store has not written the change of the key "
-                        + body.getString("key")
+                    "the store has not written the change of the "
+                        + subject
                         + ". The change is in effect, but a restart may undo it; see the peer's health for the cause");
               }
               return reply;

@@ -49,22 +49,24 @@ public final class NodeState {
    *     {@link StateEntry#CLUSTER}, which are not published on the event bus
    */
   public Future<StateChange> setAll(Map<String, Bytes> values) {
-    return setAll(values, 0, "");
+    Map<String, Bytes> written = Map.copyOf(values);
+    return write(running -> setAll(running, written))
+        .map(version -> new StateChange(this, version));
   }
 
-  /**
-   * Sets several keys atomically, with a time to live and a channel.
-   *
-   * @param ttlMillis the time to live; 0 for no expiry
-   * @param channel the channel whose members can see the entries; empty for all members
-   */
-  public Future<StateChange> setAll(Map<String, Bytes> values, long ttlMillis, String channel) {
-    Map<String, Bytes> written = Map.copyOf(values);
+  private static StateVersion setAll(RunningPeer running, Map<String, Bytes> values) {
+    return state(running).setAll(running.now(), values, 0, "", running.effects());
+  }
+
+  /** Like {@link #setAll(Map)}, and returns the new entries. */
+  Future<List<StateEntry>> setEntries(Map<String, Bytes> values) {
     return write(
-            running ->
-                state(running)
-                    .setAll(running.now(), written, ttlMillis, channel, running.effects()))
-        .map(version -> new StateChange(this, version));
+        running -> {
+          setAll(running, values);
+          return values.keySet().stream()
+              .flatMap(key -> get(running, running.name(), key).stream())
+              .toList();
+        });
   }
 
   Future<?> setOrDelete(String key, Bytes value) {
@@ -112,12 +114,12 @@ public final class NodeState {
    * @param owner the member's name; empty for this node
    */
   public Future<Optional<StateEntry>> get(String owner, String key) {
-    return node.get(
-        running ->
-            Optional.ofNullable(
-                    state(running)
-                        .get(running.now(), owner.isEmpty() ? running.name() : owner, key))
-                .map(running.parts().hostTimes()::of));
+    return node.get(running -> get(running, owner.isEmpty() ? running.name() : owner, key));
+  }
+
+  private static Optional<StateEntry> get(RunningPeer running, String owner, String key) {
+    return Optional.ofNullable(state(running).get(running.now(), owner, key))
+        .map(running.parts().hostTimes()::of);
   }
 
   /** Lists all entries that are visible to this node. */

@@ -177,6 +177,7 @@ final class FakePeer {
       case REQUEST -> this::request;
       case MESSAGES_SEND -> atomic(this::send);
       case STATE_SET -> atomic(this::set);
+      case STATE_SET_ALL -> atomic(this::setAll);
       case STATE_DELETE -> atomic(this::delete);
       case STATE_GET -> atomic(this::get);
       case STATE_LIST -> atomic(body -> state.list(body).toJson());
@@ -525,16 +526,16 @@ final class FakePeer {
   }
 
   /** Validates the state key in which a peer lists its channels. */
-  private static void checkChannels(StateSetRequest request) {
+  private static void checkChannels(String key, Bytes value, String channel) {
     boolean names =
-        StateJson.value(request.value()) instanceof JsonArray list
+        StateJson.value(value) instanceof JsonArray list
             && list.stream()
                 .allMatch(name -> name instanceof String text && CHANNEL.matcher(text).matches());
-    if (request.key().equals(CHANNELS) && !(names && request.channel().isEmpty())) {
+    if (key.equals(CHANNELS) && !(names && channel.isEmpty())) {
       throw new IllegalArgumentException(
           "the key channels must not be restricted to a channel, and must be an array"
               + " of names of 1 to 64 letters, digits or _.:-, was "
-              + request.value().text());
+              + value.text());
     }
   }
 
@@ -696,8 +697,18 @@ final class FakePeer {
     return here(
         () -> {
           checkChannel(request.channel());
-          checkChannels(request);
+          checkChannels(request.key(), request.value(), request.channel());
           return StateJson.encode(write(request));
+        });
+  }
+
+  private JsonObject setAll(Object body) {
+    Map<String, Bytes> values = StateRequests.setAll(body);
+    return here(
+        () -> {
+          values.forEach((key, value) -> checkChannels(key, value, ""));
+          state.setAll(self, values, 0, "");
+          return new JsonObject();
         });
   }
 

@@ -1,18 +1,18 @@
 package io.gossip.testing;
 
+import io.gossip.assembly.StatePublisher;
 import io.gossip.bus.StateJson;
 import io.gossip.bus.StateList;
-import io.gossip.bus.StateRequests;
-import io.gossip.bus.StateSetRequest;
-import io.gossip.bus.internal.StatePublisher;
+import io.gossip.bus.internal.StateRequests;
+import io.gossip.bus.internal.StateSetRequest;
 import io.gossip.bus.internal.TransientKeys;
 import io.gossip.crdt.KnownValue;
 import io.gossip.crdt.KnownValues;
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.Member;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
+import io.gossip.member.internal.LimitExceeded;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,22 +55,23 @@ final class FakeState {
    * @param ttlMillis 0 for no expiry
    */
   StateEntry set(String owner, String key, Bytes value, long ttlMillis, String channel) {
+    return setAll(owner, Map.of(key, value), ttlMillis, channel).getFirst();
+  }
+
+  /** Writes keys with one version, or none of them if they do not fit. */
+  List<StateEntry> setAll(String owner, Map<String, Bytes> values, long ttlMillis, String channel) {
     Map<String, StateEntry> keys = owners.computeIfAbsent(owner, any -> new TreeMap<>());
-    check(keys, key, value);
+    check(keys, values);
     long now = System.currentTimeMillis();
-    StateEntry entry =
-        new StateEntry(
-            owner,
-            key,
-            value,
-            next(owner),
-            now,
-            ttlMillis == 0 ? OptionalLong.empty() : OptionalLong.of(now + ttlMillis),
-            channel,
-            false);
-    keys.put(key, entry);
-    publisher.stateChanged(entry);
-    return entry;
+    StateVersion version = next(owner);
+    OptionalLong expiry = ttlMillis == 0 ? OptionalLong.empty() : OptionalLong.of(now + ttlMillis);
+    List<StateEntry> written = new ArrayList<>();
+    values.forEach(
+        (key, value) ->
+            written.add(new StateEntry(owner, key, value, version, now, expiry, channel, false)));
+    written.forEach(entry -> keys.put(entry.key(), entry));
+    written.forEach(publisher::stateChanged);
+    return written;
   }
 
   /** Writes a key as a run of its owner has requested. */
@@ -178,11 +179,12 @@ final class FakeState {
     return versions.merge(owner, new StateVersion(generation, 1), (old, first) -> old.next());
   }
 
-  private static void check(Map<String, StateEntry> keys, String key, Bytes value) {
-    int bytes = size(key, value);
-    int count = 1;
+  private static void check(Map<String, StateEntry> keys, Map<String, Bytes> values) {
+    int bytes =
+        values.entrySet().stream().mapToInt(one -> size(one.getKey(), one.getValue())).sum();
+    int count = values.size();
     for (StateEntry entry : keys.values()) {
-      if (!entry.key().equals(key)) {
+      if (!values.containsKey(entry.key())) {
         bytes += size(entry.key(), entry.value());
         count++;
       }

@@ -25,6 +25,7 @@ class StateRequestsTest {
   private static final Map<String, Consumer<Object>> READERS =
       Map.of(
           "state-set-request", StateRequests::set,
+          "state-set-all-request", StateRequests::setAll,
           "state-delete-request", StateRequests::delete,
           "state-get-request", StateRequests::get,
           "state-list-request", StateRequests::listing);
@@ -123,6 +124,8 @@ class StateRequestsTest {
         "state-set-request|{\"key\":\"k\",\"value\":1,\"ttlMillis\":\"5s\"}|ttlMillis",
         "state-set-request|{\"key\":\"k\",\"value\":1,\"channel\":\"\"}|channel",
         "state-set-request|{\"key\":\"k\",\"value\":1,\"peer\":\"b\"}|peer",
+        "state-set-all-request|{}|values",
+        "state-set-all-request|{\"values\":{}}|values",
         "state-delete-request|{}|key",
         "state-delete-request|{\"key\":1}|key",
         "state-get-request|{\"peer\":\"b\"}|key",

@@ -73,6 +73,7 @@ class GossipClientTest {
             client.leave(),
             client.rejoin(),
             client.tags(Map.of()),
+            client.inStep(),
             client.stats());
     for (Future<?> call : calls) {
       ReplyException failure = assertThrows(ReplyException.class, () -> await(call));

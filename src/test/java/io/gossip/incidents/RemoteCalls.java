@@ -124,6 +124,8 @@ final class RemoteCalls {
               GossipClusterManager.getRegistrations(String,Completable)
               """),
           new Exempt(
+              "Waits for the join, which membership health covers.", "GossipClient.inStep()"),
+          new Exempt(
               "Adds or removes a handler in its own process.",
               """
               GossipClient.follow(MemberFollower) GossipClient.group()
@@ -160,6 +162,7 @@ final class RemoteCalls {
               GossipClient.messageToChannel(Bytes,String) GossipClient.forceLeave(String,boolean)
               StateClient.set(String,Object) StateClient.set(String,Object,long,String)
               StateClient.setTransient(String,JsonObject) StateClient.delete(String)
+              StateClient.setAll(Map)
               SharedRegister.set(Object) SharedSet.add(String) SharedSet.remove(String)
               """),
           new Exempt(

@@ -21,6 +21,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +39,7 @@ class UnstoredChangesTest {
       List.of(
           state -> state.set("k", 1),
           state -> state.delete("k"),
+          state -> state.setAll(Map.of("x", 1, "y", 2)),
           state -> state.setTransient("t", JsonObject.of()),
           state -> state.register("r").set(1),
           state -> state.sharedSet("s").remove("kept"),

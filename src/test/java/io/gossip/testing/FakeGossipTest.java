@@ -276,6 +276,9 @@ class FakeGossipTest {
     said.add(outcome(client.event("k", Bytes.ofText("v".repeat(1_024)), false)));
     said.add(outcome(client.state().set("k", "v".repeat(70_000))));
     said.add(outcome(client.state().set("gossip.k", 1)));
+    said.add(outcome(client.inStep()));
+    said.add(outcome(client.state().setAll(Map.of("nothing", 1, "gossip.k", 1))));
+    said.add(outcome(client.state().setAll(Map.of("nothing", 1, "k", "v".repeat(70_000)))));
     said.add(outcome(client.state().get("nothing")));
     said.add(outcome(client.state().get("b", "load").map(entry -> entry.value().text())));
     said.add(outcome(client.state().delete("nothing")));

@@ -44,6 +44,7 @@ public enum Operation {
   // tag::example[]
   // Shared state
   STATE_SET("state.set", operatorAction("state/set").auditing("key").withLargeBody()),
+  STATE_SET_ALL("state.set-all"),
   STATE_DELETE("state.delete", operatorAction("state/delete").auditing("key")),
   STATE_GET("state.get"),
   STATE_LIST("state.list"),
