@@ -25,7 +25,6 @@ import io.gossip.raft.store.Storage;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.AsyncMap;
-import io.vertx.core.spi.cluster.RegistrationListener;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.function.BiConsumer;
@@ -57,7 +56,7 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   private final AppProcess process;
   private final GossipLayer gossip;
   private final Network network;
-  private final ClusterNodes nodes = new ClusterNodes(new RegistrationListener() {}, Runnable::run);
+  private final ClusterNodes nodes = new ClusterNodes();
   private final DataNode data;
   private final MinorityWait wait;
 

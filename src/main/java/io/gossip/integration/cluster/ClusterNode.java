@@ -9,9 +9,9 @@ import io.gossip.integration.cluster.data.DataNode;
 import io.gossip.integration.cluster.data.PeerData;
 import io.gossip.integration.cluster.eventbus.BusAddress;
 import io.gossip.integration.cluster.eventbus.BusMonitor;
+import io.gossip.integration.cluster.eventbus.BusNodes;
 import io.gossip.integration.cluster.eventbus.BusProbe;
 import io.gossip.integration.cluster.eventbus.CallbackThread;
-import io.gossip.integration.cluster.eventbus.ClusterNodes;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.eventbus.LocalConsumers;
 import io.gossip.integration.cluster.eventbus.OwnRegistrations;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterNode {
   private final PrivatePeer host;
   private final InnerPeer peer;
-  private final ClusterNodes nodes;
+  private final BusNodes nodes;
   private final String id;
   private final String run;
   private final LocalConsumers consumers;
@@ -54,7 +54,7 @@ final class ClusterNode {
 
   private ClusterNode(
       PrivatePeer host,
-      ClusterNodes nodes,
+      BusNodes nodes,
       PeerData data,
       Routing routing,
       BusMonitor monitor,
@@ -93,8 +93,8 @@ final class ClusterNode {
     CallbackThread callbacks = new CallbackThread("gossip-event-bus-callbacks");
     SelectorUpdates updates = new SelectorUpdates(selector, callbacks);
     // A thread of its own, so that a listener may wait for a registration or for the relay.
-    ClusterNodes nodes = new ClusterNodes(updates, new CallbackThread("gossip-node-listener"));
-    PeerData data = new PeerData(options, nodes, member, application, own);
+    BusNodes nodes = new BusNodes(updates, new CallbackThread("gossip-node-listener"));
+    PeerData data = new PeerData(options, nodes.all(), member, application, own);
     Routing routing = new Routing(nodes, options.getMaxAvoidedPercent());
     BusAddress address = new BusAddress();
     BusMonitor monitor = new BusMonitor(nodes, member.monitoring());
@@ -137,7 +137,7 @@ final class ClusterNode {
     return data.node();
   }
 
-  ClusterNodes nodes() {
+  BusNodes nodes() {
     return nodes;
   }
 
@@ -156,7 +156,7 @@ final class ClusterNode {
 
   /** Whether this node is a member and has not lost its name. */
   boolean active() {
-    return peer.member() && !nodes.lost();
+    return peer.member() && !nodes.all().lost();
   }
 
   /** The host to advertise for the event bus, unless its options name one. */

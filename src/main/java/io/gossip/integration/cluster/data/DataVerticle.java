@@ -17,7 +17,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
-import io.vertx.core.spi.cluster.RegistrationListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -81,7 +80,7 @@ public final class DataVerticle implements Deployable {
       this.context = context;
       this.vertx = context.owner();
       this.member = LocalMember.of(vertx, options.getGossip().getAddress());
-      ClusterNodes nodes = new ClusterNodes(new RegistrationListener() {}, Runnable::run);
+      ClusterNodes nodes = new ClusterNodes();
       this.data = new PeerData(options, nodes, member, vertx, own);
       this.node = new DataOnlyNode(data.node(), member.monitoring(), options);
       this.requests = new DataRequests(vertx, data.node());

@@ -52,7 +52,7 @@ public final class BusMonitor implements NodeListener {
   private record Started(
       InnerPeer peer, String self, BusProbe probe, BusHealth health, ConnectionCheck connections) {}
 
-  private final ClusterNodes nodes;
+  private final BusNodes nodes;
   private final Monitoring monitoring;
   private final BusTraffic traffic;
   private final Set<String> suspects = new HashSet<>();
@@ -72,7 +72,7 @@ public final class BusMonitor implements NodeListener {
   private volatile boolean ready;
   private volatile boolean stopped;
 
-  public BusMonitor(ClusterNodes nodes, Monitoring monitoring) {
+  public BusMonitor(BusNodes nodes, Monitoring monitoring) {
     this.nodes = nodes;
     this.monitoring = monitoring;
     this.traffic = new BusTraffic(nodes);

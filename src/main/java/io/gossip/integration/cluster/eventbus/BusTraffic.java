@@ -16,14 +16,14 @@ final class BusTraffic {
   /** An address stays in use for this many rounds after its last message. */
   static final int IN_USE_ROUNDS = 10;
 
-  private final ClusterNodes nodes;
+  private final BusNodes nodes;
   private final LongAdder sent = new LongAdder();
   private final LongAdder published = new LongAdder();
   private final LongAdder received = new LongAdder();
   private final Map<String, Long> usedInRound = new ConcurrentHashMap<>();
   private volatile long round;
 
-  BusTraffic(ClusterNodes nodes) {
+  BusTraffic(BusNodes nodes) {
     this.nodes = nodes;
   }
 

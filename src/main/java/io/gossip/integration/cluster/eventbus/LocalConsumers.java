@@ -43,7 +43,7 @@ public final class LocalConsumers {
 
   private final InnerPeer peer;
   private final String id;
-  private final ClusterNodes nodes;
+  private final BusNodes nodes;
   private final OwnRegistrations own;
   private final SingletonMoves moves;
   private final Map<String, Map<RegistrationInfo, Entry>> registered = new ConcurrentHashMap<>();
@@ -51,7 +51,7 @@ public final class LocalConsumers {
 
   /** Creates the consumers of the node with this ID. */
   public LocalConsumers(
-      InnerPeer peer, String id, ClusterNodes nodes, OwnRegistrations own, SingletonMoves moves) {
+      InnerPeer peer, String id, BusNodes nodes, OwnRegistrations own, SingletonMoves moves) {
     this.peer = peer;
     this.id = id;
     this.nodes = nodes;

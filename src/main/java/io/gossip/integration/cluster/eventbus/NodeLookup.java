@@ -20,11 +20,11 @@ public final class NodeLookup {
   private NodeLookup() {}
 
   /** Fails at once if the node cannot appear, and otherwise after about ten seconds at most. */
-  public static Future<NodeInfo> find(InnerPeer peer, ClusterNodes nodes, String id) {
+  public static Future<NodeInfo> find(InnerPeer peer, BusNodes nodes, String id) {
     return find(peer, nodes, id, ATTEMPTS);
   }
 
-  private static Future<NodeInfo> find(InnerPeer peer, ClusterNodes nodes, String id, int left) {
+  private static Future<NodeInfo> find(InnerPeer peer, BusNodes nodes, String id, int left) {
     NodeInfo info = nodes.info(id);
     if (info != null) {
       return Future.succeededFuture(info);

@@ -31,7 +31,7 @@ public final class OwnRegistrations {
   private final Vertx vertx;
   private final String id;
   private final String run;
-  private final ClusterNodes nodes;
+  private final BusNodes nodes;
   private final Function<Map<String, Bytes>, Future<Void>> group;
   private final Map<String, Set<RegistrationInfo>> byAddress = new HashMap<>();
 
@@ -65,7 +65,7 @@ public final class OwnRegistrations {
       Vertx vertx,
       String id,
       String run,
-      ClusterNodes nodes,
+      BusNodes nodes,
       Function<Map<String, Bytes>, Future<Void>> group) {
     this.vertx = vertx;
     this.id = id;

@@ -28,7 +28,7 @@ public final class Routing implements NodeListener {
   /** A node stays in use for 10 s after the last message that it could have received. */
   private static final long IN_USE_TICKS = 100;
 
-  private final ClusterNodes nodes;
+  private final BusNodes nodes;
   private final NodeReachability reachability;
   private final boolean enabled;
   private final Set<String> sentTo = ConcurrentHashMap.newKeySet();
@@ -43,7 +43,7 @@ public final class Routing implements NodeListener {
 
   private record Started(InnerPeer peer, String self, BusProbe probe) {}
 
-  public Routing(ClusterNodes nodes, int maxAvoidedPercent) {
+  public Routing(BusNodes nodes, int maxAvoidedPercent) {
     this.nodes = nodes;
     this.reachability = new NodeReachability(nodes::respondsToProbes, maxAvoidedPercent);
     this.enabled = maxAvoidedPercent > 0;
@@ -71,7 +71,7 @@ public final class Routing implements NodeListener {
 
   @Override
   public void changed(MemberEvent event) {
-    String id = nodes.id(event.member().name());
+    String id = nodes.all().id(event.member().name());
     if (!enabled || id == null) {
       return;
     }

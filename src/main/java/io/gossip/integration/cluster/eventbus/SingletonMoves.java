@@ -68,14 +68,14 @@ public final class SingletonMoves implements NodeListener {
   private record Candidacy(String singleton, String member) {}
 
   final HeldMessages held;
-  private final ClusterNodes nodes;
+  private final BusNodes nodes;
   private final Scheduler scheduler;
   private final List<Move> moves = new ArrayList<>();
   private final Set<Candidacy> candidacies = new HashSet<>();
   private String self = "";
 
   /** The nodes must receive each event first. The sender sends held messages, in order. */
-  public SingletonMoves(ClusterNodes nodes, Scheduler scheduler, Executor sender) {
+  public SingletonMoves(BusNodes nodes, Scheduler scheduler, Executor sender) {
     this.nodes = nodes;
     this.scheduler = scheduler;
     this.held = new HeldMessages(sender);

@@ -30,7 +30,7 @@ class OwnRegistrationsTest {
   private final Vertx vertx = Vertx.vertx();
   private final Context context = vertx.getOrCreateContext();
   private final BlockingQueue<Write> writes = new LinkedBlockingQueue<>();
-  private final ClusterNodes nodes = new ClusterNodes(new RegistrationListener() {}, Runnable::run);
+  private final BusNodes nodes = new BusNodes(new RegistrationListener() {}, Runnable::run);
   private final OwnRegistrations own =
       new OwnRegistrations(
           vertx,

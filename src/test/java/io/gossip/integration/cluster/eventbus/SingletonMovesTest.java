@@ -30,7 +30,7 @@ class SingletonMovesTest implements Scheduler {
   private final List<Runnable> timers = new ArrayList<>();
   private final Queue<Runnable> senderThread = new ArrayDeque<>();
   private final List<Integer> sent = new ArrayList<>();
-  private final ClusterNodes nodes = new ClusterNodes(new RegistrationListener() {}, Runnable::run);
+  private final BusNodes nodes = new BusNodes(new RegistrationListener() {}, Runnable::run);
   private final SingletonMoves moves = new SingletonMoves(nodes, this, senderThread::add);
 
   @Override
@@ -46,7 +46,7 @@ class SingletonMovesTest implements Scheduler {
 
   @BeforeEach
   void holdOneMessage() {
-    nodes.joined("self", "self@1");
+    nodes.all().joined("self", "self@1");
     for (String name : List.of("old", "next")) {
       member(name, MemberState.ALIVE);
       state(name, VertxNode.KEY, new VertxNode("1", "127.0.0.1", 1, null).toBytes());

@@ -36,11 +36,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Which nodes and consumers are listed, in whatever order their updates arrive. */
-class ClusterNodesTest {
+class BusNodesTest {
   private final List<String> updates = new ArrayList<>();
   private final Set<String> wanted = new TreeSet<>(Set.of("a", "b", "c"));
-  private final ClusterNodes nodes =
-      new ClusterNodes(
+  private final BusNodes nodes =
+      new BusNodes(
           new RegistrationListener() {
             @Override
             public void registrationsUpdated(RegistrationUpdateEvent event) {
@@ -56,7 +56,7 @@ class ClusterNodesTest {
 
   @BeforeEach
   void listen() {
-    nodes.joined("self", "self@0");
+    nodes.all().joined("self", "self@0");
     nodes.listener(
         new NodeListener() {
           @Override
@@ -115,7 +115,7 @@ class ClusterNodesTest {
           state(name, VertxNode.KEY, new VertxNode("1", "127.0.0.1", 1, null).toBytes());
           member(name, MemberState.DEAD);
           state(name, VertxNode.KEY, Bytes.EMPTY);
-          assertFalse(nodes.leftInOrder(name + "@1"));
+          assertFalse(nodes.all().leftInOrder(name + "@1"));
           Member left = SampleMembers.plain(name, MemberState.LEFT, 1);
           MemberCounts counts = MemberCounts.of(List.of(left));
           nodes.changed(
@@ -123,8 +123,8 @@ class ClusterNodesTest {
                   "r", 1, 0, MemberEventType.LEAVE, left, counts, reason, Evidence.NONE));
           nodes.changed(
               new MemberEvent("r", 2, 0, MemberEventType.REAP, left, counts, "", Evidence.NONE));
-          assertTrue(nodes.ended(name + "@1"));
-          assertEquals(!name.equals("forced"), nodes.leftInOrder(name + "@1"), name);
+          assertTrue(nodes.all().ended(name + "@1"));
+          assertEquals(!name.equals("forced"), nodes.all().leftInOrder(name + "@1"), name);
         });
   }
 
@@ -136,13 +136,13 @@ class ClusterNodesTest {
     var refusal = new Evidence.Attempt(0, Evidence.Way.CONNECT, "", Evidence.Outcome.REFUSED, 1);
 
     failWith(silence);
-    assertTrue(nodes.timedOut("x@1"));
+    assertTrue(nodes.all().timedOut("x@1"));
     failWith(silence.with(List.of(refusal)));
-    assertFalse(nodes.timedOut("x@1"));
+    assertFalse(nodes.all().timedOut("x@1"));
     failWith(silence);
     node("x", "2", 5);
     member("x", MemberState.ALIVE);
-    assertFalse(nodes.timedOut("x@1"));
+    assertFalse(nodes.all().timedOut("x@1"));
   }
 
   private void failWith(Evidence evidence) {
@@ -158,17 +158,17 @@ class ClusterNodesTest {
     member("x", MemberState.ALIVE);
     state("x", VertxNode.KEY, new VertxNode("1", "127.0.0.1", 1, null).toBytes());
     member("x", MemberState.LEAVING);
-    assertTrue(nodes.leftInOrder("x@1"));
+    assertTrue(nodes.all().leftInOrder("x@1"));
     member("x", MemberState.ALIVE);
     member("x", MemberState.DEAD);
-    assertFalse(nodes.leftInOrder("x@1"));
+    assertFalse(nodes.all().leftInOrder("x@1"));
   }
 
   @Test
   void aNodeIsListedOnceItsUpdatesHaveArrivedInAnyOrder() {
     consumes("x", "1", Map.of("a", 2));
     node("x", "1", 5);
-    assertEquals(List.of("self@0"), nodes.ids());
+    assertEquals(List.of("self@0"), nodes.all().ids());
     assertNull(nodes.info("x@1"));
     member("x", MemberState.ALIVE);
     assertEquals(List.of("+x@1", "a[x@1, x@1]"), news());
@@ -179,7 +179,7 @@ class ClusterNodesTest {
     consumes("y", "2", Map.of("a", 1, "unwanted", 1));
     assertEquals(List.of("a[x@1, x@1, x@1, y@2, y@2]"), news());
     assertEquals(List.of("y@2"), consumers("unwanted"));
-    assertEquals(List.of("self@0", "x@1", "y@2"), nodes.ids());
+    assertEquals(List.of("self@0", "x@1", "y@2"), nodes.all().ids());
   }
 
   @Test
@@ -226,7 +226,7 @@ class ClusterNodesTest {
     assertNull(nodes.info("x@1"));
     consumes("x", "2", Map.of("a", 1));
     assertEquals(List.of("a[x@2]"), news());
-    assertEquals(List.of("self@0", "x@2"), nodes.ids());
+    assertEquals(List.of("self@0", "x@2"), nodes.all().ids());
   }
 
   @Test
@@ -240,6 +240,6 @@ class ClusterNodesTest {
     state("x", Registrations.KEY_PREFIX + "00", Bytes.EMPTY);
     assertEquals(List.of(), consumers("a"));
     state("x", VertxNode.KEY, Bytes.EMPTY);
-    assertEquals(List.of("self@0"), nodes.ids());
+    assertEquals(List.of("self@0"), nodes.all().ids());
   }
 }
