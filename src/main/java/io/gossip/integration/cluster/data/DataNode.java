@@ -17,6 +17,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
@@ -45,7 +46,7 @@ public final class DataNode {
   private final RaftHost raft;
   private final RaftRefusals refusals;
   private final @Nullable String raftRemedy;
-  private final @Nullable Agreement agreement;
+  private final Backend backend;
   private volatile String id = "";
   private volatile Runnable withdrawReports = () -> {};
 
@@ -70,10 +71,14 @@ public final class DataNode {
     this.raft = new RaftHost(peer, nodes, DataOptions.settings(options), wait);
     this.refusals = new RaftRefusals(peer, raft);
     this.raftRemedy = DataOptions.remedy(options);
-    this.agreement =
-        own == null && raftRemedy == null
-            ? new RaftAgreement(promises, raft, options.getHandoverMillis())
-            : own;
+    if (own != null) {
+      this.backend = new ExternalBackend(own);
+    } else if (raftRemedy != null) {
+      this.backend = new NoBackend(raftRemedy);
+    } else {
+      this.backend =
+          new RaftBackend(new RaftAgreement(promises, raft, options.getHandoverMillis()), raft);
+    }
     monitoring.expectedNodes(options.getExpectNodes());
   }
 
@@ -108,6 +113,7 @@ public final class DataNode {
    * @param manager {@code null} without the cluster manager
    */
   public void startAgreement(Vertx application, @Nullable ClusteredNode manager) {
+    Agreement agreement = agreement();
     if (agreement != null) {
       agreement.joined(application, new AgreementNode(id, nodes, manager));
     }
@@ -124,16 +130,12 @@ public final class DataNode {
 
   /** See {@code GossipClusterManager#ready}. */
   public Future<Boolean> ready() {
-    return agreement instanceof RaftAgreement replicated
-        ? replicated.ready()
-        : Future.succeededFuture(true);
+    return backend.ready();
   }
 
   /** See {@code GossipClusterManager#decommission}. */
   public Future<Void> decommission() {
-    return agreement instanceof RaftAgreement replicated
-        ? replicated.decommission()
-        : Future.succeededFuture();
+    return backend.decommission();
   }
 
   /**
@@ -144,19 +146,14 @@ public final class DataNode {
    */
   public Future<Void> handOver(Future<?> usersStopped, long raftMillis) {
     Promise<Void> done = Promise.promise();
-    long limit = LEAVE_MILLIS + (agreement instanceof RaftAgreement ? raftMillis : 0);
+    long limit = LEAVE_MILLIS + backend.handoverMillis(raftMillis);
     TimeoutException late = new TimeoutException("The handover took more than " + limit + " ms");
     peer.run(() -> peer.after(limit, () -> done.tryFail(late)), done::tryFail);
     // A custom agreement may throw here, especially if it was never started.
-    usersStopped.transform(now -> leave(raftMillis)).onComplete(done::tryComplete, done::tryFail);
+    usersStopped
+        .transform(now -> backend.leave(raftMillis))
+        .onComplete(done::tryComplete, done::tryFail);
     return done.future();
-  }
-
-  private Future<Void> leave(long raftMillis) {
-    if (agreement instanceof RaftAgreement replicated) {
-      return replicated.leave(raftMillis);
-    }
-    return agreement == null ? Future.succeededFuture() : agreement.leave();
   }
 
   /** Stops the replica, and releases the data directory. May be called again. */
@@ -197,6 +194,7 @@ public final class DataNode {
   }
 
   private <T> Future<T> agreed(Function<Agreement, Future<T>> get, String what, String local) {
+    Agreement agreement = agreement();
     return agreement != null
         ? get.apply(agreement)
         : Future.failedFuture(
@@ -219,8 +217,23 @@ public final class DataNode {
     return raft;
   }
 
-  /** The backend; {@code null} with neither Raft nor an agreement of the application. */
+  /**
+   * The maps, locks and counters; {@code null} with neither Raft nor an agreement of the
+   * application.
+   */
   public @Nullable Agreement agreement() {
-    return agreement;
+    return backend.agreement();
+  }
+
+  Backend backend() {
+    return backend;
+  }
+
+  /** This node's part of {@code gossip.cluster}. Call it on the peer's event loop. */
+  JsonObject status(String filter) {
+    JsonObject status =
+        JsonObject.of("backend", backend.name(), "reportedBy", VertxNode.member(id));
+    backend.addStatus(status, filter);
+    return status;
   }
 }

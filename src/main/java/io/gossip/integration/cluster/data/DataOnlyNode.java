@@ -3,7 +3,6 @@ package io.gossip.integration.cluster.data;
 import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.Monitoring;
 import io.gossip.integration.cluster.GossipClusterOptions;
-import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.member.MemberAddress;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -58,15 +57,7 @@ public final class DataOnlyNode {
     if (!announced) {
       return STARTING;
     }
-    // The first members of the rollout that enables shared data cannot meet expectNodes, and would
-    // stall it by waiting for a group. After a rollback they know a group, but its quorum needs
-    // the members that the rollout has not reached.
-    return data.agreement() instanceof RaftAgreement
-            && data.raft().expectsData()
-            && !data.raft().ready()
-            && !data.raft().votersLackOption()
-        ? NO_COPY
-        : "";
+    return data.backend().awaitsData() ? NO_COPY : "";
   }
 
   /** Notes that the application begins to stop. May be called on any thread. */

@@ -25,8 +25,8 @@ public final class DataRequests {
   }
 
   public DataRequests(Scheduler scheduler, DataNode data) {
-    mandates = new Mandates(scheduler, data::agreement);
-    rosters = new Rosters(data::agreement);
+    mandates = new Mandates(scheduler, data.backend());
+    rosters = new Rosters(data.backend());
   }
 
   /**

@@ -2,9 +2,7 @@ package io.gossip.integration.cluster.data;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.LeadRequest;
-import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.FencedLock;
-import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.keyed.Scheduler;
 import io.gossip.singleton.Answer;
 import io.gossip.singleton.MandateService;
@@ -14,12 +12,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/** Serves {@code gossip.lead} with the locks of an {@link Agreement}. Used on one event loop. */
+/** Serves {@code gossip.lead} with the locks of a {@link Backend}. Used on one event loop. */
 final class Mandates {
-  private final Supplier<@Nullable Agreement> agreement;
+  private final Backend backend;
   private final MandateService service;
 
   private record Held(FencedLock lock) implements MandateService.Lock {
@@ -52,8 +48,8 @@ final class Mandates {
     }
   }
 
-  Mandates(Scheduler scheduler, Supplier<@Nullable Agreement> agreement) {
-    this.agreement = agreement;
+  Mandates(Scheduler scheduler, Backend backend) {
+    this.backend = backend;
     this.service = new MandateService(scheduler, this::acquire);
   }
 
@@ -82,26 +78,22 @@ final class Mandates {
       long waitMillis,
       Consumer<MandateService.Lock> acquired,
       Consumer<Answer> denied) {
-    Agreement used = agreement.get();
-    if (used == null) {
+    if (backend.agreement() == null) {
       denied.accept(noConsensus(DataNode.REMEDY));
       return;
     }
-    // A candidate expects an answer in time, and asks again by itself.
-    var attempt =
-        used instanceof RaftAgreement raft
-            ? raft.lockWithin(name, waitMillis)
-            : used.lock(name, waitMillis);
-    attempt.onComplete(
-        lock -> {
-          if (lock instanceof FencedLock fenced) {
-            acquired.accept(new Held(fenced));
-          } else {
-            lock.release();
-            denied.accept(noConsensus("the locks of this Agreement must implement FencedLock"));
-          }
-        },
-        late -> denied.accept(Answer.REFUSED));
+    backend
+        .lockWithin(name, waitMillis)
+        .onComplete(
+            lock -> {
+              if (lock instanceof FencedLock fenced) {
+                acquired.accept(new Held(fenced));
+              } else {
+                lock.release();
+                denied.accept(noConsensus("the locks of this Agreement must implement FencedLock"));
+              }
+            },
+            late -> denied.accept(Answer.REFUSED));
   }
 
   private static Answer noConsensus(String remedy) {

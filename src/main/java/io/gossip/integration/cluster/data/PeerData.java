@@ -81,8 +81,8 @@ public final class PeerData {
     return node.join(peer.node().run())
         .onSuccess(
             joined -> {
-              peer.sharedDataHandler(filter -> SharedDataStatus.of(node, filter));
-              peer.sharedDataAdmin(RaftAdmin.of(peer, node.raft(), node.agreement()));
+              peer.sharedDataHandler(node::status);
+              peer.sharedDataAdmin(node.backend().admin(peer));
             });
   }
 

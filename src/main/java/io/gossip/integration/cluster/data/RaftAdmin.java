@@ -2,8 +2,6 @@ package io.gossip.integration.cluster.data;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.SnapshotRequest;
-import io.gossip.integration.cluster.Agreement;
-import io.gossip.integration.cluster.PostgresAgreement;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.integration.cluster.replicated.RaftHost;
@@ -17,7 +15,6 @@ import io.vertx.core.json.JsonObject;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Executes operators' requests on this node's Raft replica. */
 final class RaftAdmin implements SharedDataAdmin {
@@ -31,26 +28,11 @@ final class RaftAdmin implements SharedDataAdmin {
   private final RaftAgreement agreement;
   private final SnapshotTransfers transfers;
 
-  private RaftAdmin(InnerPeer peer, RaftHost host, RaftAgreement agreement) {
+  RaftAdmin(InnerPeer peer, RaftHost host, RaftAgreement agreement) {
     this.peer = peer;
     this.host = host;
     this.agreement = agreement;
     this.transfers = new SnapshotTransfers(peer.vertx(), SnapshotTransfers.IDLE_MILLIS);
-  }
-
-  /** With a backend other than Raft, the result refuses all requests. */
-  static SharedDataAdmin of(InnerPeer peer, RaftHost host, @Nullable Agreement agreement) {
-    if (agreement instanceof RaftAgreement raft) {
-      return new RaftAdmin(peer, host, raft);
-    }
-    if (agreement == null) {
-      return SharedDataAdmin.refusing(
-          "this node has no shared data; " + DataOptions.remedy(peer.options()));
-    }
-    return SharedDataAdmin.refusing(
-        agreement instanceof PostgresAgreement
-            ? "shared data is stored in PostgreSQL, not on the nodes. Back it up with pg_dump; nodes can be stopped at any time"
-            : "shared data is stored by the application's own Agreement, not in Raft");
   }
 
   @Override

@@ -4,12 +4,10 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.FencedLock;
-import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.isolation.JsonFormat;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,20 +18,20 @@ final class Rosters {
   private static final String MAP = "gossip.keyed";
   private static final long LOCK_MILLIS = 2_000;
 
-  private final Supplier<@Nullable Agreement> agreement;
+  private final Backend backend;
 
-  Rosters(Supplier<@Nullable Agreement> agreement) {
-    this.agreement = agreement;
+  Rosters(Backend backend) {
+    this.backend = backend;
   }
 
   Future<JsonObject> serve(Object body) {
-    Agreement used = agreement.get();
+    Agreement used = backend.agreement();
     if (used == null) {
       throw FailureCode.CONFLICT.failure("this member has none");
     }
     return used.<String, String>map(MAP)
         .compose(map -> serve(used, map, (JsonObject) body))
-        .compose(roster -> reply(used, roster))
+        .compose(this::reply)
         .recover(cause -> Future.failedFuture(permanentOrTemporary(cause)));
   }
 
@@ -53,10 +51,14 @@ final class Rosters {
             });
   }
 
-  private static Future<JsonObject> reply(Agreement used, JsonObject roster) {
-    return used instanceof RaftAgreement raft
-        ? raft.groupOrigin().map(group -> KeyedRosters.replyOfGroup(roster, group))
-        : Future.succeededFuture(KeyedRosters.reply(roster, false));
+  private Future<JsonObject> reply(JsonObject roster) {
+    return backend
+        .origin()
+        .map(
+            group ->
+                group.isPresent()
+                    ? KeyedRosters.replyOfGroup(roster, group.getAsLong())
+                    : KeyedRosters.reply(roster, false));
   }
 
   /** The lock is not held during the write, so a member that stalls delays no other. */

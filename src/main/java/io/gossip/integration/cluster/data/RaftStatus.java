@@ -4,9 +4,6 @@ import static io.gossip.bus.ClusterStatus.list;
 import static io.gossip.bus.ClusterStatus.named;
 
 import io.gossip.bus.VertxNode;
-import io.gossip.integration.cluster.Agreement;
-import io.gossip.integration.cluster.PostgresAgreement;
-import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.raft.Consensus;
 import io.gossip.raft.data.Inventory;
@@ -17,51 +14,36 @@ import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
-/** This node's own knowledge of the {@code sharedData} field of {@code gossip.cluster}. */
-final class SharedDataStatus {
+/** What this node's replica adds to the {@code sharedData} field of {@code gossip.cluster}. */
+final class RaftStatus {
   private static final Comparator<Inventory.MapSize> LARGEST_FIRST =
       Comparator.comparingLong(Inventory.MapSize::bytes)
           .reversed()
           .thenComparing(Inventory.MapSize::name);
 
-  private SharedDataStatus() {}
+  private RaftStatus() {}
 
   /** Must be called on the peer's event loop. */
-  static JsonObject of(DataNode node, String filter) {
-    Agreement agreement = node.agreement();
-    String self = VertxNode.member(node.id());
-    JsonObject status = new JsonObject().put("backend", backend(agreement)).put("reportedBy", self);
-    Consensus consensus = agreement instanceof RaftAgreement ? node.raft().inUse() : null;
+  static void addTo(JsonObject status, RaftHost host, String filter) {
+    Consensus consensus = host.inUse();
     GroupView view = consensus == null ? null : consensus.status().effectiveView();
     if (consensus == null || view == null) {
-      return status;
+      return;
     }
-    status.put("raft", raft(consensus, view, node.raft()));
+    status.put("raft", raft(consensus, view, host));
     Inventory inventory = consensus.status().inventory();
     if (inventory != null) {
       status.put(
           "data",
           data(inventory, filter)
-              .put("source", self)
-              .put("stale", !consensus.status().leader().equals(node.raft().self()))
-              .put("maxBytes", node.raft().maxDataBytes()));
-      if (node.raft().check().refusedAt() > 0) {
-        status.getJsonObject("data").put("refusedAt", node.raft().check().refusedAt());
+              .put("source", status.getString("reportedBy"))
+              .put("stale", !consensus.status().leader().equals(host.self()))
+              .put("maxBytes", host.maxDataBytes()));
+      if (host.check().refusedAt() > 0) {
+        status.getJsonObject("data").put("refusedAt", host.check().refusedAt());
       }
     }
-    return status;
-  }
-
-  private static String backend(@Nullable Agreement agreement) {
-    if (agreement == null) {
-      return "none";
-    }
-    if (agreement instanceof RaftAgreement) {
-      return "raft";
-    }
-    return agreement instanceof PostgresAgreement ? "postgresql" : "custom";
   }
 
   private static JsonObject raft(Consensus consensus, GroupView view, RaftHost host) {
@@ -117,8 +99,7 @@ final class SharedDataStatus {
                 filter,
                 // A string, because JavaScript rounds integers above 2^53.
                 counter -> named(counter.name()).put("value", Long.toString(counter.value()))))
-        .put(
-            "locks", list(inventory.locks(), Inventory.Lock::name, filter, SharedDataStatus::lock));
+        .put("locks", list(inventory.locks(), Inventory.Lock::name, filter, RaftStatus::lock));
   }
 
   private static JsonObject lock(Inventory.Lock lock) {
