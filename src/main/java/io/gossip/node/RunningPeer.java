@@ -378,8 +378,7 @@ final class RunningPeer {
     List<String> avoiding = avoided.names(now());
     List<String> overTcp = parts.fallback().overTcp();
     String unavailable = monitoring.stopping() ? STOPPING : unreachable();
-    JsonObject stats =
-        PeerStats.of(peer, now(), unavailable, monitoring.waiting(peer.startedAlone()));
+    JsonObject stats = PeerStats.of(peer, now(), unavailable, monitoring);
     if (!parts.label().isEmpty()) {
       stats.put("label", parts.label());
     }

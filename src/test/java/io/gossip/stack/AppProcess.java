@@ -296,9 +296,7 @@ final class AppProcess implements Scheduler, Shutdown.Services {
 
   private JsonObject statsNow() {
     search.accept(gossip.peer().seeking());
-    JsonObject ofPeer =
-        PeerStats.of(
-            gossip.peer(), gossip.now(), "", monitoring.waiting(gossip.peer().startedAlone()));
+    JsonObject ofPeer = PeerStats.of(gossip.peer(), gossip.now(), "", monitoring);
     return report.stats(PeerStats.addGauges(ofPeer, gossip.peer()), List.of());
   }
 

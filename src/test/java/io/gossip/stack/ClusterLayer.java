@@ -121,7 +121,7 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
         };
     dataOnly = managed ? null : new DataOnlyNode(data, process.monitoring, options);
     if (dataOnly != null) {
-      process.monitoring.addSection(dataOnly::addReadiness);
+      process.monitoring.addReadiness(dataOnly::notReady);
     }
     gossip.listen(nodes);
     gossip.listen(raft);

@@ -39,6 +39,7 @@ public final class Monitoring {
   private final CallRecorder calls = new CallRecorder();
   private final List<Source> sources = new CopyOnWriteArrayList<>();
   private final List<Consumer<JsonObject>> sections = new CopyOnWriteArrayList<>();
+  private final List<Supplier<String>> readiness = new CopyOnWriteArrayList<>();
   private final LongSupplier clock;
 
   private volatile List<Problem> published = List.of();
@@ -88,6 +89,26 @@ public final class Monitoring {
   public Runnable addSection(Consumer<JsonObject> section) {
     sections.add(section);
     return () -> sections.remove(section);
+  }
+
+  /**
+   * Adds a condition of the member's readiness, and returns an action that removes it.
+   *
+   * @param reason returns why the member is not ready, or "". It runs on the peer's event loop, and
+   *     only if no earlier condition has a reason
+   */
+  public Runnable addReadiness(Supplier<String> reason) {
+    readiness.add(reason);
+    return () -> readiness.remove(reason);
+  }
+
+  /** The first reason of an {@linkplain #addReadiness added condition}, or "". */
+  public String notReady() {
+    return readiness.stream()
+        .map(Supplier::get)
+        .filter(text -> !text.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   /** The shared problems as the peer's last check has published them. */

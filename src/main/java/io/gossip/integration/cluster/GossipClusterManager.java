@@ -310,6 +310,7 @@ public final class GossipClusterManager implements ClusterManager {
                   monitoring,
                   joined.peer().node().name());
               monitoring.sections().add(joined.monitor()::addTo);
+              monitoring.addReadiness(joined.monitor()::readiness);
               return joined;
             })
         .compose(joined -> joined.peer().call(() -> readCertificates(joined)))

@@ -1,5 +1,6 @@
 package io.gossip.node.stats;
 
+import io.gossip.bus.internal.Monitoring;
 import io.gossip.member.MemberCounts;
 import io.gossip.message.Announcement;
 import io.gossip.peer.Peer;
@@ -15,12 +16,15 @@ public final class PeerStats {
   private PeerStats() {}
 
   /**
-   * Returns the fields that describe the peer's state, and empty ones for the measurements. The
-   * texts are further reasons not to be ready, or empty.
+   * Returns the fields that describe the peer's state, and empty ones for the measurements.
+   *
+   * @param unavailable a reason not to be ready that precedes all others, or empty
    */
-  public static JsonObject of(Peer peer, long now, String unavailable, String seeking) {
+  public static JsonObject of(Peer peer, long now, String unavailable, Monitoring member) {
+    String seeking = member.waiting(peer.startedAlone());
     String notReady = unavailable.isEmpty() ? peer.notReady() : unavailable;
     notReady = notReady.isEmpty() ? seeking : notReady;
+    notReady = notReady.isEmpty() ? member.notReady() : notReady;
     JsonObject stats = notReady.isEmpty() ? new JsonObject() : JsonObject.of("notReady", notReady);
     List<String> unseen = peer.unseen();
     if (!unseen.isEmpty()) {

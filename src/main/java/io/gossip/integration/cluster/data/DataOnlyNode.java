@@ -5,7 +5,6 @@ import io.gossip.bus.internal.Monitoring;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.member.MemberAddress;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,25 +38,15 @@ public final class DataOnlyNode {
   }
 
   /**
-   * Adds the reason why the member is not ready to {@code gossip.stats}, on the peer's event loop.
-   * Readiness lasts once it is reached, or a lost quorum would take every member out of service.
+   * Returns why the member is not ready, or "", on the peer's event loop. Readiness lasts once it
+   * is reached, or a lost quorum would take every member out of service.
    */
-  public void addReadiness(JsonObject stats) {
-    if (ready || stats.containsKey("notReady")) {
-      return;
-    }
-    String reason = notReady();
-    ready = reason.isEmpty();
-    if (!ready) {
-      stats.put("notReady", reason).getJsonObject("gauges").put("ready", 0);
-    }
-  }
-
-  private String notReady() {
+  public String notReady() {
     if (!announced) {
       return STARTING;
     }
-    return data.backend().awaitsData() ? NO_COPY : "";
+    ready = ready || !data.backend().awaitsData();
+    return ready ? "" : NO_COPY;
   }
 
   /** Notes that the application begins to stop. May be called on any thread. */

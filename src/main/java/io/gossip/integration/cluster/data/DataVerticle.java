@@ -95,7 +95,7 @@ public final class DataVerticle implements Deployable {
       List<Runnable> withdrawals =
           List.of(
               member.useData(this),
-              member.monitoring().addSection(node::addReadiness),
+              member.monitoring().addReadiness(node::notReady),
               Contexts.onClose(
                   vertx, () -> Future.succeededFuture().andThen(now -> node.stopBegins())),
               data::withdraw);

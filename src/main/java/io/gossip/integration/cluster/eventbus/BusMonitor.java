@@ -277,10 +277,11 @@ public final class BusMonitor implements NodeListener {
             .put("eventbus.unreachable.from", count(BusProblems.PORT));
     tls.expiry()
         .ifPresent(end -> gauges.put("eventbus.certificate.expiry.seconds", end.getEpochSecond()));
-    if (!ready && !stats.containsKey("notReady")) {
-      stats.put("notReady", notReady());
-      gauges.put("ready", 0);
-    }
+  }
+
+  /** Returns why the event bus keeps this node from being ready, or "". */
+  public String readiness() {
+    return ready ? "" : notReady();
   }
 
   private int count(String code) {
