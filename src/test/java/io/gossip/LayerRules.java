@@ -43,7 +43,7 @@ abstract class LayerRules {
           sim: peer serf state protocol wire message member
           isolation: vertx member
           bus: vertx singleton keyed calls member
-          node: vertx bus calls peer serf state crdt protocol wire message member
+          node: vertx remote bus calls peer serf state crdt protocol wire message member
           remote: vertx wire message member
           storage: vertx bus member
           client: vertx bus crdt singleton keyed calls member

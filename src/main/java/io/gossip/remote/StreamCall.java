@@ -3,13 +3,10 @@ package io.gossip.remote;
 import io.gossip.member.MemberAddress;
 import io.gossip.message.ErrorReply;
 import io.gossip.message.GossipMessage;
-import io.gossip.wire.DecodeException;
 import io.gossip.wire.StreamCodec;
-import io.gossip.wire.StreamReader;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 
@@ -18,7 +15,7 @@ final class StreamCall {
   private final Vertx vertx;
   private final RemoteOptions options;
   private final MemberAddress peer;
-  private final StreamReader reader;
+  private final StreamCodec codec;
   private final Promise<GossipMessage> result = Promise.promise();
   private long askedNanos;
 
@@ -26,7 +23,7 @@ final class StreamCall {
     this.vertx = vertx;
     this.options = options;
     this.peer = peer;
-    this.reader = new StreamCodec(RemoteWire.of(options)).replyReader();
+    this.codec = new StreamCodec(RemoteWire.of(options));
   }
 
   Future<GossipMessage> ask(GossipMessage question) {
@@ -63,22 +60,8 @@ final class StreamCall {
   /** Asks over a connection, which may be closed by now. */
   Future<GossipMessage> ask(NetSocket socket, GossipMessage question) {
     askedNanos = System.nanoTime();
-    socket.exceptionHandler(broken -> fail(Trouble.CLOSED, "connection lost"));
-    socket.closeHandler(closed -> fail(Trouble.CLOSED, "connection closed without a response"));
-    socket.handler(this::read);
-    // Who had closed before the handlers were set is told by the write alone.
-    socket
-        .write(Buffer.buffer(new StreamCodec(RemoteWire.of(options)).sealRequest(question)))
-        .onFailure(closed -> fail(Trouble.CLOSED, "connection closed without a response"));
+    StreamRequest.send(socket, codec, question).onComplete(this::answered, result::tryFail);
     return result.future();
-  }
-
-  private void read(Buffer chunk) {
-    try {
-      reader.feed(chunk.getBytes()).ifPresent(this::answered);
-    } catch (DecodeException e) {
-      result.tryFail(ProbeFailure.undecodable(e));
-    }
   }
 
   private void answered(GossipMessage answer) {

@@ -11,17 +11,13 @@ import io.gossip.message.NodeState;
 import io.gossip.message.Ping;
 import io.gossip.message.PushPull;
 import io.gossip.message.Source;
-import io.gossip.wire.DecodeException;
+import io.gossip.remote.StreamRequest;
 import io.gossip.wire.MessageCodec;
 import io.gossip.wire.StreamCodec;
-import io.gossip.wire.StreamReader;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
-import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -121,25 +117,8 @@ final class TrialRequests implements AddressTrial.Network {
     NetClient client = vertx.createNetClient(options.setConnectTimeout(millis));
     return client
         .connect(to.port(), to.host())
-        .compose(socket -> send(socket, request))
+        .compose(socket -> StreamRequest.send(socket, streams, request))
         .timeout(millis, TimeUnit.MILLISECONDS)
         .andThen(ended -> client.close());
-  }
-
-  private Future<GossipMessage> send(NetSocket socket, GossipMessage request) {
-    Promise<GossipMessage> response = Promise.promise();
-    StreamReader reader = streams.replyReader();
-    socket.exceptionHandler(response::tryFail);
-    socket.closeHandler(closed -> response.tryFail("the connection was closed"));
-    socket.handler(
-        chunk -> {
-          try {
-            reader.feed(chunk.getBytes()).ifPresent(response::tryComplete);
-          } catch (DecodeException e) {
-            response.tryFail(e);
-          }
-        });
-    socket.write(Buffer.buffer(streams.sealRequest(request)));
-    return response.future();
   }
 }
