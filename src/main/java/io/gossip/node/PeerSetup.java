@@ -1,6 +1,5 @@
 package io.gossip.node;
 
-import static java.util.stream.Collectors.toMap;
 
 import io.gossip.bus.LocalBus;
 import io.gossip.bus.internal.SetupAddresses;
@@ -10,6 +9,7 @@ import io.gossip.member.MemberState;
 import io.gossip.member.Printable;
 import io.gossip.member.SomeNames;
 import io.gossip.peer.Peer;
+import io.gossip.peer.PendingReplacements;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -50,7 +50,7 @@ final class PeerSetup {
   private boolean leftBefore;
   private boolean left;
   private List<String> replaced = List.of();
-  private Map<String, Map<String, Long>> trials = Map.of();
+  private PendingReplacements trials = PendingReplacements.NONE;
 
   private boolean keepTags;
   private Map<String, String> tags;
@@ -96,7 +96,7 @@ final class PeerSetup {
     nameConfigured |= setup.getBoolean("nameConfigured", false);
     leftBefore |= setup.getBoolean("left", false);
     replaced = texts(setup, "replaced");
-    trials = numbers(setup.getJsonObject("trials", new JsonObject()));
+    trials = ReplacementsJson.decode(setup.getJsonObject("trials", new JsonObject()));
     keepTags = reply.getBoolean("keepTags");
     if (keepTags && setup.containsKey("tags")) {
       tags = KeptTags.restore(setup.getJsonObject("tags"), options);
@@ -105,21 +105,6 @@ final class PeerSetup {
 
   private static List<String> texts(JsonObject json, String field) {
     return json.getJsonArray(field, new JsonArray()).stream().map(String::valueOf).toList();
-  }
-
-  private static Map<String, Map<String, Long>> numbers(JsonObject json) {
-    Map<String, Map<String, Long>> byName = new TreeMap<>();
-    for (String name : json.fieldNames()) {
-      JsonObject fields = json.getJsonObject(name);
-      byName.put(name, fields.fieldNames().stream().collect(toMap(key -> key, fields::getLong)));
-    }
-    return byName;
-  }
-
-  private static JsonObject json(Map<String, Map<String, Long>> byName) {
-    JsonObject json = new JsonObject();
-    byName.forEach((name, numbers) -> json.put(name, new JsonObject(new TreeMap<>(numbers))));
-    return json;
   }
 
   /** Whether no user has chosen this name. For a store of 0.5.0 or earlier, only its form tells. */
@@ -179,10 +164,10 @@ final class PeerSetup {
 
   /** Tells a withdrawal from the return or removal of the member, which ends its trial. */
   private boolean onTrial(String name) {
-    return trials.getOrDefault(name, Map.of()).containsKey("replacedAt");
+    return trials.trials().containsKey(name);
   }
 
-  private void trialsChanged(Map<String, Map<String, Long>> current) {
+  private void trialsChanged(PendingReplacements current) {
     trials = current;
     save();
   }
@@ -221,7 +206,7 @@ final class PeerSetup {
             .put("nameConfigured", nameConfigured)
             .put("left", left)
             .put("replaced", new JsonArray(replaced))
-            .put("trials", json(trials))
+            .put("trials", ReplacementsJson.encode(trials))
             .put("seeds", new JsonArray(seeds))
             .put("ignored", new JsonArray(ignored.stream().map(MemberAddress::toString).toList()));
     if (keepTags) {

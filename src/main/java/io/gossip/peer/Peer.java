@@ -180,12 +180,8 @@ public final class Peer {
     replacements.resume(before, changed);
   }
 
-  /**
-   * The same for the replacements that are not final yet; before the start. They take the form of
-   * named numbers per member, and a failed member that is on trial has {@code replacedAt}.
-   */
-  public void resumeTrials(
-      Map<String, Map<String, Long>> before, Consumer<Map<String, Map<String, Long>>> changed) {
+  /** The same for the replacements that are not final yet; before the start. */
+  public void resumeTrials(PendingReplacements before, Consumer<PendingReplacements> changed) {
     replacements.resume(before, changed);
   }
 

@@ -1,5 +1,6 @@
 package io.gossip.peer;
 
+import io.gossip.peer.PendingReplacements.Trial;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,47 +13,16 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The replacements that are not final yet, each with the size that the cluster must keep. Without
  * them, a short job or a rolling update that starts each successor first would hide a crash.
- *
- * <p>They are stored as named numbers per member: those of a {@link Trial}, or the arrival time of
- * a recent member.
  */
 @NullMarked
 final class ReplacementTrials {
-  private static final String FAILED_AT = "failedAt";
-  private static final String REPLACED_AT = "replacedAt";
-  private static final String SIZE = "size";
-  private static final String ARRIVED_AT = "arrivedAt";
-
-  /**
-   * The replacement of one failed member. Times are epoch milliseconds.
-   *
-   * @param size the present members and the unreplaced failed ones, when it was replaced
-   */
-  record Trial(String name, long failedAt, long replacedAt, long size) {
-    Trial resized(int by) {
-      return new Trial(name, failedAt, replacedAt, size + by);
-    }
-
-    Map<String, Long> numbers() {
-      return Map.of(FAILED_AT, failedAt, REPLACED_AT, replacedAt, SIZE, size);
-    }
-
-    static Trial of(String name, Map<String, Long> numbers) {
-      return new Trial(
-          name,
-          numbers.getOrDefault(FAILED_AT, 0L),
-          numbers.getOrDefault(REPLACED_AT, 0L),
-          numbers.getOrDefault(SIZE, 0L));
-    }
-  }
-
   private final Tenure tenure;
 
   /** By the name of the failed member, oldest first. */
   private final Map<String, Trial> trials = new LinkedHashMap<>();
 
-  private Map<String, Map<String, Long>> reported = Map.of();
-  private Consumer<Map<String, Map<String, Long>>> listener = stored -> {};
+  private PendingReplacements reported = PendingReplacements.NONE;
+  private Consumer<PendingReplacements> listener = stored -> {};
 
   ReplacementTrials(Tenure tenure) {
     this.tenure = tenure;
@@ -60,21 +30,12 @@ final class ReplacementTrials {
 
   /** Restores the recent members, and the trials of those that are still failed. */
   void resume(
-      Map<String, Map<String, Long>> before,
-      Predicate<String> failed,
-      Consumer<Map<String, Map<String, Long>>> changed) {
+      PendingReplacements before, Predicate<String> failed, Consumer<PendingReplacements> changed) {
     reported = before;
     listener = changed;
-    before.forEach(
-        (name, numbers) -> {
-          Long arrivedAt = numbers.get(ARRIVED_AT);
-          if (arrivedAt != null) {
-            tenure.resume(name, arrivedAt);
-          }
-        });
-    before.entrySet().stream()
-        .filter(each -> each.getValue().containsKey(SIZE) && failed.test(each.getKey()))
-        .map(each -> Trial.of(each.getKey(), each.getValue()))
+    before.arrivals().forEach(tenure::resume);
+    before.trials().values().stream()
+        .filter(trial -> failed.test(trial.name()))
         .sorted(Comparator.comparingLong(Trial::replacedAt))
         .forEach(this::begin);
   }
@@ -100,11 +61,9 @@ final class ReplacementTrials {
 
   /** Tells the store about any change. Recent members matter only during a trial. */
   void report() {
-    Map<String, Map<String, Long>> current = new TreeMap<>();
-    if (!trials.isEmpty()) {
-      tenure.recent().forEach((name, at) -> current.put(name, Map.of(ARRIVED_AT, at)));
-      trials.forEach((name, trial) -> current.put(name, trial.numbers()));
-    }
+    Map<String, Long> arrivals = new TreeMap<>(trials.isEmpty() ? Map.of() : tenure.recent());
+    arrivals.keySet().removeAll(trials.keySet());
+    PendingReplacements current = new PendingReplacements(new TreeMap<>(trials), arrivals);
     if (!current.equals(reported)) {
       reported = current;
       listener.accept(current);

@@ -4,7 +4,7 @@ import io.gossip.member.EventReasons;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.peer.ReplacementTrials.Trial;
+import io.gossip.peer.PendingReplacements.Trial;
 import io.gossip.protocol.LayerDoor;
 import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.MemberRecord;
@@ -99,8 +99,7 @@ final class Replacements {
   }
 
   /** See {@link Peer#resumeTrials}. */
-  void resume(
-      Map<String, Map<String, Long>> before, Consumer<Map<String, Map<String, Long>>> changed) {
+  void resume(PendingReplacements before, Consumer<PendingReplacements> changed) {
     trials.resume(before, name -> replaced.containsKey(name) || failure(name).isPresent(), changed);
   }
 

@@ -12,6 +12,7 @@ import io.gossip.message.serf.UserEvent;
 import io.gossip.peer.Peer;
 import io.gossip.peer.PeerConfig;
 import io.gossip.peer.PeerEffects;
+import io.gossip.peer.PendingReplacements;
 import io.gossip.protocol.Identity;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.StreamFailure;
@@ -65,7 +66,7 @@ public final class SimPeer {
 
   private List<MemberAddress> ignored = List.of();
   private List<String> replaced = List.of();
-  private Map<String, Map<String, Long>> trials = Map.of();
+  private PendingReplacements trials = PendingReplacements.NONE;
   private boolean left;
   private boolean labeled;
 
@@ -173,7 +174,7 @@ public final class SimPeer {
     disk = List.of();
     storedSeeds = null;
     replaced = List.of();
-    trials = Map.of();
+    trials = PendingReplacements.NONE;
     left = false;
     ignored = List.of();
     state.forgetDisk();
