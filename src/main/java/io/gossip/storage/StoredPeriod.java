@@ -1,6 +1,5 @@
 package io.gossip.storage;
 
-import io.gossip.bus.FailureCode;
 import io.gossip.bus.Film;
 import io.gossip.bus.FilmRequest;
 import io.gossip.bus.HistoryNote;
@@ -74,7 +73,7 @@ final class StoredPeriod {
     try {
       json = film.call();
     } catch (ReplyException e) {
-      throw withBeginning(e, start);
+      throw start.explain(e);
     }
     HistoryNote.addTo(
         json,
@@ -87,13 +86,5 @@ final class StoredPeriod {
     MonotonicTimes.of(found, now).forEach(event -> failures.add(MemberJson.encode(event)));
     return new BeforeFilm(failures, all ? BeforeFilm.Extent.ALL : BeforeFilm.Extent.NEWEST, start)
         .addTo(json);
-  }
-
-  /** Adds the start of the history to the refusal of a time before it. */
-  static ReplyException withBeginning(ReplyException refusal, HistoryStart start) {
-    return start.dropped() && refusal.failureCode() == FailureCode.NOT_FOUND.code()
-        ? FailureCode.NOT_FOUND.failure(
-            refusal.getMessage() + ": the history begins at " + HistoryStart.moment(start.at()))
-        : refusal;
   }
 }

@@ -52,7 +52,7 @@ record StoredWhy(PeerStore store, String self, WhyRequest request) {
       return new Why(
           why.name(), why.state(), why.since(), start.addTo(why.sentences()), why.events());
     } catch (ReplyException e) {
-      throw StoredPeriod.withBeginning(e, start);
+      throw start.explain(e);
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.gossip.bus.internal;
 
+import io.gossip.bus.FailureCode;
+import io.vertx.core.eventbus.ReplyException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -43,5 +45,13 @@ public record HistoryStart(long at) {
       extended.set(0, sentences.get(0) + " " + sentence());
     }
     return extended;
+  }
+
+  /** Adds the start of the history to the refusal of a time before it. */
+  public ReplyException explain(ReplyException refusal) {
+    return dropped() && refusal.failureCode() == FailureCode.NOT_FOUND.code()
+        ? FailureCode.NOT_FOUND.failure(
+            refusal.getMessage() + ": the history begins at " + moment(at))
+        : refusal;
   }
 }
