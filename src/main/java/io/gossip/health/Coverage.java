@@ -46,7 +46,7 @@ final class Coverage {
 
   private boolean omitsFailures() {
     return switch (before.extent()) {
-      case ALL, NOTHING_KEPT -> false;
+      case ALL, NONE_MISSING -> false;
       case NEWEST -> true;
       case UNKNOWN -> film.truncated();
     };

@@ -16,7 +16,7 @@ public record BeforeFilm(JsonArray failures, Extent extent, HistoryStart start) 
     ALL,
     NEWEST,
     /** The recording has all events that are kept. */
-    NOTHING_KEPT,
+    NONE_MISSING,
     UNKNOWN
   }
 

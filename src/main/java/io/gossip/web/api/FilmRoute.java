@@ -127,7 +127,7 @@ public final class FilmRoute {
   /** The recording has everything that the log still holds of the period. */
   private JsonObject withStart(JsonObject film, FilmRequest asked) {
     HistoryStart start = log.start().within(asked.from());
-    return new BeforeFilm(new JsonArray(), BeforeFilm.Extent.NOTHING_KEPT, start).addTo(film);
+    return new BeforeFilm(new JsonArray(), BeforeFilm.Extent.NONE_MISSING, start).addTo(film);
   }
 
   /** What this start of the peer has shown since, if nobody remembers more. */
