@@ -50,7 +50,7 @@ abstract class LayerRules {
           testing: vertx client bus crdt singleton keyed member
           health: vertx bus member
           web: vertx client health bus singleton member
-          config: vertx node storage bus member
+          config: vertx node storage web bus member
           composition: vertx node storage web bus
           integration: vertx client bus member
           integration.cluster: vertx composition config node storage web bus raft singleton keyed calls member

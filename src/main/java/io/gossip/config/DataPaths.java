@@ -54,7 +54,7 @@ public final class DataPaths {
    * @return empty if the store is disabled
    * @throws IllegalArgumentException if the text is no path, or would abandon an existing store
    */
-  public static Optional<Path> store(String text) {
+  static Optional<Path> store(String text) {
     String word = text.toLowerCase(Locale.ROOT);
     if (text.isBlank()) {
       throw new IllegalArgumentException("must be a file name or none, was empty");

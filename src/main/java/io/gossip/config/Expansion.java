@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Applies the environment to a parsed configuration file. Because the file is parsed first, a
  * variable can supply one value but cannot change the structure around it.
  */
-public final class Expansion {
+final class Expansion {
   private static final Logger LOG = LoggerFactory.getLogger(Expansion.class);
 
   /** Shell commands, whose variables the shell expands each time it runs them. */
@@ -39,7 +39,7 @@ public final class Expansion {
    * @param file the name for messages
    * @param switches the path fields that also accept {@code off}, such as {@code storage.file}
    */
-  public Expansion(String file, Map<String, String> environment, Set<String> switches) {
+  Expansion(String file, Map<String, String> environment, Set<String> switches) {
     this.file = file;
     this.environment = environment;
     this.switches = switches;
@@ -51,7 +51,7 @@ public final class Expansion {
    * @param types the types of the top-level fields
    * @throws IllegalArgumentException with the field, the file and the cause
    */
-  public JsonObject apply(JsonObject written, Map<String, Class<?>> types) {
+  JsonObject apply(JsonObject written, Map<String, Class<?>> types) {
     try {
       MisplacedOptions.check(written, types);
     } catch (IllegalArgumentException e) {

@@ -37,7 +37,7 @@ public final class MisnamedVariables {
    *
    * @param file as it was written; the variables that it refers to are known
    */
-  public static List<String> warnings(Map<String, String> environment, JsonObject file) {
+  static List<String> warnings(Map<String, String> environment, JsonObject file) {
     String text = UserJson.shown(file);
     return environment.entrySet().stream()
         .filter(variable -> isUnknown(variable.getKey(), variable.getValue()))

@@ -4,37 +4,44 @@ import io.gossip.bus.JsonText;
 import io.gossip.bus.OptionRule;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.GossipOptions;
+import io.gossip.storage.StorageOptions;
+import io.gossip.web.WebOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The {@code GOSSIP_*} variables. Those of the agent are also top-level fields of its file. */
+/**
+ * The {@code GOSSIP_*} variables. Those of the agent are also fields of its file, and most are
+ * flags.
+ */
 public enum Variable {
-  NAME("name", Kind.TEXT),
-  PROFILE("profile", Kind.TEXT),
-  DIALECT("dialect", Kind.TEXT),
-  LABEL("label", Kind.TEXT),
-  ENCRYPT("encrypt", Kind.SECRET),
-  KEYRING("keyring", Kind.TEXT),
-  BIND("bind", Kind.TEXT),
-  ADVERTISE("advertise", Kind.TEXT),
-  JOIN("join", Kind.LIST),
-  TAGS("tags", Kind.MAP),
-  GOSSIP("gossip", Kind.OBJECT),
-  DB("db", Kind.SWITCH),
-  STORAGE("storage", Kind.OBJECT),
-  WEB("web", Kind.SWITCH),
-  WEB_ACTIONS("webActions", Kind.TEXT),
-  WEB_USERS("webUsers", Kind.TEXT),
-  WEB_OPTIONS("webOptions", Kind.OBJECT),
-  ON_QUERY("onQuery", Kind.COMMANDS),
-  SHARED_DATA("sharedData", Kind.SWITCH);
+  NAME("name", Kind.TEXT, "--name"),
+  BIND("bind", Kind.TEXT, "--bind"),
+  ADVERTISE("advertise", Kind.TEXT, "--advertise"),
+  JOIN("join", Kind.LIST, "--join"),
+  TAGS("tags", Kind.MAP, "--tag"),
+  PROFILE("profile", Kind.TEXT, "--profile"),
+  DIALECT("dialect", Kind.TEXT, "--dialect"),
+  DB("db", Kind.SWITCH, "--db"),
+  STORAGE("storage", Kind.OBJECT, null),
+  WEB("web", Kind.SWITCH, "--web"),
+  WEB_ACTIONS("webActions", Kind.TEXT, "--web-actions"),
+  WEB_USERS("webUsers", Kind.TEXT, "--web-users"),
+  WEB_OPTIONS("webOptions", Kind.OBJECT, null),
+  LABEL("label", Kind.TEXT, "--label"),
+  ENCRYPT("encrypt", Kind.SECRET, "--encrypt"),
+  KEYRING("keyring", Kind.TEXT, "--keyring"),
+  ON_QUERY("onQuery", Kind.COMMANDS, "--on-query"),
+  GOSSIP("gossip", Kind.OBJECT, null),
+  SHARED_DATA("sharedData", Kind.SWITCH, null);
 
   /** The fields of {@link #WEB_OPTIONS}. The other web options have variables of their own. */
-  static final List<String> WEB_FIELDS =
+  private static final List<String> WEB_FIELDS =
       List.of(
           "reading",
           "trustedProxies",
@@ -62,15 +69,22 @@ public enum Variable {
 
   private final String key;
   private final Kind kind;
+  private final @Nullable String flag;
 
-  Variable(String key, Kind kind) {
+  Variable(String key, Kind kind, @Nullable String flag) {
     this.key = key;
     this.kind = kind;
+    this.flag = flag;
   }
 
-  /** The variables that {@link #applyTo} accepts, in the order in which to apply them. */
-  public static List<Variable> peerOptions() {
-    return List.of(NAME, PROFILE, DIALECT, LABEL, ENCRYPT, KEYRING, BIND, ADVERTISE, JOIN, TAGS);
+  /** The settings of the agent, which has no shared data. */
+  public static List<Variable> ofAgent() {
+    return Arrays.stream(values()).filter(variable -> variable != SHARED_DATA).toList();
+  }
+
+  /** The variables that {@link #applyTo} accepts, except {@link #TAGS}, which must follow them. */
+  static List<Variable> peerOptions() {
+    return List.of(NAME, PROFILE, DIALECT, LABEL, ENCRYPT, KEYRING, BIND, ADVERTISE, JOIN);
   }
 
   /** The field name in the agent's file. */
@@ -83,12 +97,20 @@ public enum Variable {
     return "GOSSIP_" + name();
   }
 
+  /** The agent's flag, if there is one. */
+  public Optional<String> flag() {
+    return Optional.ofNullable(flag);
+  }
+
   /** The type of the field, as {@code ConfigReader} expects it. */
-  public Class<?> type() {
-    return switch (kind) {
-      case TEXT, SECRET, SWITCH -> String.class;
-      case LIST -> List.class;
-      case MAP, COMMANDS, OBJECT -> Map.class;
+  Class<?> type() {
+    return switch (this) {
+      case GOSSIP -> GossipOptions.class;
+      case STORAGE -> StorageOptions.class;
+      case WEB_OPTIONS -> WebOptions.class;
+      case JOIN -> List.class;
+      case TAGS, ON_QUERY -> Map.class;
+      default -> String.class;
     };
   }
 
@@ -98,23 +120,19 @@ public enum Variable {
   }
 
   /**
-   * Reads the variable. Lists and tags are separated by commas or written as JSON.
+   * Reads a variable that is set. Lists and tags are separated by commas or written as JSON.
    *
    * @throws IllegalArgumentException with the rule that the value breaks
    */
-  public Optional<Object> read(Map<String, String> environment) {
+  Object read(Map<String, String> environment) {
     String text = text(environment);
-    if (text.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        checked(
-            switch (kind) {
-              case TEXT, SECRET, SWITCH -> text;
-              case LIST -> SettingText.list(text);
-              case MAP -> SettingText.tags(text);
-              case COMMANDS, OBJECT -> JsonText.object(text);
-            }));
+    return checked(
+        switch (kind) {
+          case TEXT, SECRET, SWITCH -> text;
+          case LIST -> SettingText.list(text);
+          case MAP -> SettingText.tags(text);
+          case COMMANDS, OBJECT -> JsonText.object(text);
+        });
   }
 
   /**
@@ -122,7 +140,7 @@ public enum Variable {
    *
    * @throws IllegalArgumentException with the rule that the value breaks
    */
-  public Object checked(Object value) {
+  Object checked(Object value) {
     if (kind == Kind.SWITCH && value.equals(false)) {
       return "off";
     }
@@ -149,12 +167,12 @@ public enum Variable {
   }
 
   /**
-   * Sets the options for one of {@link #peerOptions}.
+   * Sets the options for {@link #TAGS} or one of {@link #peerOptions}.
    *
    * @param value a {@link #checked} value
    * @throws IllegalArgumentException with the rule that the value breaks
    */
-  public GossipOptions applyTo(GossipOptions options, Object value) {
+  GossipOptions applyTo(GossipOptions options, Object value) {
     return switch (this) {
       case NAME -> options.setName((String) value);
       case PROFILE -> options.setProfile((String) value);
@@ -175,7 +193,7 @@ public enum Variable {
    *
    * @throws IllegalArgumentException if a field is not allowed there
    */
-  public static JsonObject webOptions(JsonObject given) {
+  static JsonObject webOptions(JsonObject given) {
     JsonObject options = given.copy();
     for (String field : given.fieldNames()) {
       if (!WEB_FIELDS.contains(field)) {
@@ -189,6 +207,22 @@ public enum Variable {
       }
     }
     return options;
+  }
+
+  /**
+   * Converts the value of {@link #ON_QUERY}.
+   *
+   * @throws IllegalArgumentException if a name or a command is empty
+   */
+  static Map<String, String> commands(JsonObject byName) {
+    Map<String, String> commands = strings(byName);
+    commands.forEach(
+        (name, command) -> {
+          if (name.isBlank() || command.isBlank()) {
+            throw new IllegalArgumentException("must be NAME=COMMAND, was " + name + "=" + command);
+          }
+        });
+    return commands;
   }
 
   private void checkPaths(Object value) {
@@ -225,9 +259,13 @@ public enum Variable {
 
   /** Checks the size at once, so that the message can name the source of the tags. */
   private static GossipOptions tags(GossipOptions options, JsonObject tags) {
-    options.setTags(
-        tags.stream().collect(Collectors.toMap(Map.Entry::getKey, tag -> (String) tag.getValue())));
+    options.setTags(strings(tags));
     options.checkTogether();
     return options;
+  }
+
+  private static Map<String, String> strings(JsonObject object) {
+    return object.stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, entry -> (String) entry.getValue()));
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Configuration rules that the agent and the cluster manager share: the {@code GOSSIP_*} variables,
- * {@code ${NAME}} in files, and checks for values that are easily misread.
+ * Reads the settings of the agent and of an application's member. {@link
+ * io.gossip.config.SettingLayers} combines the file, with its {@code ${NAME}} references, the
+ * {@code GOSSIP_*} variables and the flags.
  *
  * <p>This package is internal and may change in any release.
  */

@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.Slow;
 import io.gossip.cli.agent.AgentSettings;
 import io.gossip.cli.agent.LocalPeer;
-import io.gossip.cli.agent.SettingLayers;
+import io.gossip.config.SettingLayers;
 import io.gossip.web.TestCertificate;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -51,7 +52,7 @@ class AgentTlsTest {
             .put("web", "127.0.0.1:0")
             .put("webOptions", options);
     Path file = Files.writeString(folder.resolve("agent.json"), config.encode());
-    peer = new LocalPeer(VERTX, AgentSettings.of(new SettingLayers().file(file)));
+    peer = new LocalPeer(VERTX, AgentSettings.of(new SettingLayers().agentFile(file, Map.of())));
     peer.start().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
     web = peer.dashboard().orElseThrow();
   }

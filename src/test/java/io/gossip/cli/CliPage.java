@@ -4,7 +4,7 @@ import static io.gossip.WrittenPage.code;
 import static io.gossip.WrittenPage.table;
 
 import io.gossip.WrittenPage;
-import io.gossip.cli.agent.AgentSetting;
+import io.gossip.config.Variable;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -78,8 +78,8 @@ final class CliPage {
       . Environment variables.
       . Command-line options.
 
-      A source with higher precedence replaces the entire setting; lists are not merged. A login, TLS or key from the file
-      xref:deploy.adoc#environment[remains in force] unless the variable names it.
+      A source with higher precedence replaces the entire setting; lists and tags are not merged. In `gossip`, `storage` and
+      `webOptions`, it replaces xref:deploy.adoc#environment[only the fields that it names].
 
       In environment variables, write lists and tags with commas (`a=1,b=2`) or as JSON, and objects as JSON. Surrounding
       quotes and whitespace are removed, and empty variables are ignored.
@@ -122,8 +122,8 @@ final class CliPage {
 
   private void settings() {
     page.append(table("3,3,3", "|Field |Variable |Option"));
-    for (AgentSetting setting : AgentSetting.values()) {
-      String flag = setting.flag() == null ? "" : code(setting.flag());
+    for (Variable setting : Variable.ofAgent()) {
+      String flag = setting.flag().map(WrittenPage::code).orElse("");
       page.append(WrittenPage.row(code(setting.key()), code(setting.variable()), flag));
     }
     page.append("|===\n");

@@ -6,10 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.Schemas;
-import io.gossip.cli.agent.AgentSetting;
 import io.gossip.cli.agent.AgentSettings;
-import io.gossip.cli.agent.SettingLayers;
-import io.gossip.cli.common.WrongUsage;
+import io.gossip.config.SettingLayers;
+import io.gossip.config.Variable;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
 import io.vertx.core.json.JsonObject;
@@ -18,6 +17,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -57,7 +57,7 @@ class ConfigFilesTest {
     Path schema = file.resolveSibling(config.getString("$schema")).normalize();
     assertEquals(Path.of("src/main/resources/schema/agent-config.json"), schema);
     AgentSettings settings =
-        AgentSettings.of(new SettingLayers().file(file).flag(AgentSetting.NAME, "a"));
+        AgentSettings.of(new SettingLayers().agentFile(file, Map.of()).flag(Variable.NAME, "a"));
     if (config.containsKey("profile")) {
       assertEquals(config.getString("profile"), settings.gossip().getProfile());
     }
@@ -70,8 +70,8 @@ class ConfigFilesTest {
   @Test
   void theSchemaKnowsEverySettingAndNoOther() throws IOException {
     Set<String> settings =
-        Arrays.stream(AgentSetting.values())
-            .map(AgentSetting::key)
+        Variable.ofAgent().stream()
+            .map(Variable::key)
             .collect(Collectors.toCollection(TreeSet::new));
     settings.addAll(Set.of("//", "$schema"));
     assertEquals(settings, new TreeSet<>(properties().fieldNames()));
@@ -100,8 +100,10 @@ class ConfigFilesTest {
     assertFalse(Schemas.accepts(SCHEMA, new JsonObject(text)));
     Path file = Files.writeString(folder.resolve("wrong.json"), text);
     assertThrows(
-        WrongUsage.class,
-        () -> AgentSettings.of(new SettingLayers().file(file).flag(AgentSetting.NAME, "a")));
+        IllegalArgumentException.class,
+        () ->
+            AgentSettings.of(
+                new SettingLayers().agentFile(file, Map.of()).flag(Variable.NAME, "a")));
   }
 
   private static JsonObject properties() throws IOException {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.Slow;
 import io.gossip.cli.agent.AgentSettings;
 import io.gossip.cli.agent.LocalPeer;
-import io.gossip.cli.agent.SettingLayers;
+import io.gossip.config.SettingLayers;
 import io.gossip.web.ApiToken;
 import io.gossip.web.PasswordHash;
 import io.gossip.web.Passwords;
@@ -161,7 +161,7 @@ class DebugCommandTest {
         .put("storage", new JsonObject().put("batchMillis", 1))
         .put("gossip", new JsonObject().put("signed", true).put("probeTimeoutMillis", 432));
     Path file = Files.writeString(folder.resolve("agent.json"), config.encode());
-    peer = new LocalPeer(vertx, AgentSettings.of(new SettingLayers().file(file)));
+    peer = new LocalPeer(vertx, AgentSettings.of(new SettingLayers().agentFile(file, Map.of())));
     peer.start().await(30, TimeUnit.SECONDS);
     flags.add("--web=" + peer.dashboard().orElseThrow());
   }

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import io.gossip.bus.Schemas;
-import io.gossip.cli.agent.AgentSetting;
 import io.gossip.cli.bench.BenchIdleCommand;
+import io.gossip.config.Variable;
 import io.gossip.harness.Processes;
 import io.gossip.interop.InstalledProgram;
 import io.gossip.node.GossipOptions;
@@ -312,9 +312,7 @@ class DeployFilesTest {
   }
 
   private static Set<String> variables() {
-    return Arrays.stream(AgentSetting.values())
-        .map(AgentSetting::variable)
-        .collect(Collectors.toSet());
+    return Variable.ofAgent().stream().map(Variable::variable).collect(Collectors.toSet());
   }
 
   private static void agentTakes(JsonArray command) {

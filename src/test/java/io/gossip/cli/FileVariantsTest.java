@@ -2,11 +2,11 @@ package io.gossip.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.cli.agent.AgentSetting;
 import io.gossip.cli.agent.AgentSettings;
-import io.gossip.cli.agent.SettingLayers;
 import io.gossip.cli.common.JsonFile;
 import io.gossip.cli.sim.ScenarioJson;
+import io.gossip.config.SettingLayers;
+import io.gossip.config.Variable;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -51,7 +51,7 @@ class FileVariantsTest {
     JsonObject json = JsonFile.object("--config", file);
     return json.containsKey("peers")
         ? ScenarioJson.decode(json, "")
-        : AgentSettings.of(new SettingLayers().file(file).flag(AgentSetting.NAME, "a"))
+        : AgentSettings.of(new SettingLayers().agentFile(file, Map.of()).flag(Variable.NAME, "a"))
             .gossip()
             .toJson();
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.cli.agent.AgentSettings;
 import io.gossip.cli.agent.LocalPeer;
-import io.gossip.cli.agent.SettingLayers;
+import io.gossip.config.SettingLayers;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +31,8 @@ class OwnerCommandsTest {
     String config = "{'name':'a','bind':'127.0.0.1:0','db':'none','web':'127.0.0.1:0'}";
     Path file = Files.writeString(folder.resolve("agent.json"), config.replace('\'', '"'));
     Vertx vertx = Vertx.vertx();
-    LocalPeer peer = new LocalPeer(vertx, AgentSettings.of(new SettingLayers().file(file)));
+    LocalPeer peer =
+        new LocalPeer(vertx, AgentSettings.of(new SettingLayers().agentFile(file, Map.of())));
     try {
       peer.start().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
       String web = peer.dashboard().orElseThrow();

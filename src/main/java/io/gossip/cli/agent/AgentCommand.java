@@ -5,8 +5,11 @@ import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.HomePath;
 import io.gossip.cli.common.SmallVertx;
 import io.gossip.cli.common.Tty;
+import io.gossip.cli.common.WrongUsage;
 import io.gossip.client.GossipClient;
+import io.gossip.config.SettingLayers;
 import io.gossip.config.SettingText;
+import io.gossip.config.Variable;
 import io.gossip.member.Printable;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -181,12 +184,13 @@ public final class AgentCommand implements Callable<Integer> {
   }
 
   AgentSettings settings(Map<String, String> environment) {
-    SettingLayers layers = new SettingLayers();
+    if (Variable.SHARED_DATA.isSet(environment)) {
+      LOG.warn("ignoring GOSSIP_SHARED_DATA, which only an application supports");
+    }
     try {
-      return AgentSettings.of(fill(layers, environment));
-    } finally {
-      // A misnamed variable may explain a failure.
-      layers.misnamed(environment).forEach(LOG::warn);
+      return AgentSettings.of(fill(new SettingLayers(LOG::warn), environment));
+    } catch (IllegalArgumentException e) {
+      throw new WrongUsage(e.getMessage());
     }
   }
 
@@ -234,25 +238,25 @@ public final class AgentCommand implements Callable<Integer> {
 
   private SettingLayers fill(SettingLayers layers, Map<String, String> environment) {
     if (config != null) {
-      layers.file(config, environment);
+      layers.agentFile(config, environment);
     }
     return layers
         .environment(environment)
-        .flag(AgentSetting.NAME, name)
-        .flag(AgentSetting.BIND, bind)
-        .flag(AgentSetting.ADVERTISE, advertise)
-        .flag(AgentSetting.JOIN, join == null ? null : new JsonArray(join))
-        .flag(AgentSetting.TAGS, tags == null ? null : object(SettingText.tags(tags)))
-        .flag(AgentSetting.PROFILE, profile)
-        .flag(AgentSetting.DIALECT, dialect)
-        .flag(AgentSetting.LABEL, label)
-        .flag(AgentSetting.ENCRYPT, encrypt)
-        .flag(AgentSetting.KEYRING, keyring)
-        .flag(AgentSetting.DB, db)
-        .flag(AgentSetting.WEB, web)
-        .flag(AgentSetting.WEB_ACTIONS, webActions)
-        .flag(AgentSetting.WEB_USERS, webUsers)
-        .flag(AgentSetting.ON_QUERY, object(onQuery));
+        .flag(Variable.NAME, name)
+        .flag(Variable.BIND, bind)
+        .flag(Variable.ADVERTISE, advertise)
+        .flag(Variable.JOIN, join == null ? null : new JsonArray(join))
+        .flag(Variable.TAGS, tags == null ? null : object(SettingText.tags(tags)))
+        .flag(Variable.PROFILE, profile)
+        .flag(Variable.DIALECT, dialect)
+        .flag(Variable.LABEL, label)
+        .flag(Variable.ENCRYPT, encrypt)
+        .flag(Variable.KEYRING, keyring)
+        .flag(Variable.DB, db)
+        .flag(Variable.WEB, web)
+        .flag(Variable.WEB_ACTIONS, webActions)
+        .flag(Variable.WEB_USERS, webUsers)
+        .flag(Variable.ON_QUERY, object(onQuery));
   }
 
   private static JsonObject object(Map<String, String> texts) {

@@ -1,21 +1,17 @@
 package io.gossip.cli.agent;
 
-import io.gossip.cli.common.HostPort;
-import io.gossip.cli.common.WrongUsage;
 import io.gossip.config.DataPaths;
-import io.gossip.config.SettingText;
-import io.gossip.config.Variable;
+import io.gossip.config.Sections;
+import io.gossip.config.SettingLayers;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.OptionValues;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * What one agent runs with, all checked.
@@ -38,45 +34,29 @@ public record AgentSettings(
    * Makes the settings.
    *
    * @param layers file, environment and flags; the defaults are added here
-   * @throws WrongUsage naming the setting and its rule
+   * @throws IllegalArgumentException naming the setting and its rule
    */
   public static AgentSettings of(SettingLayers layers) {
-    GossipOptions gossip =
-        layers
-            .get(AgentSetting.GOSSIP, JsonObject.class, GossipOptions::new)
-            .orElseGet(GossipOptions::new);
-    Set<String> sectionTags = gossip.getTags().keySet();
-    for (Variable option : Variable.peerOptions()) {
-      layers.get(AgentSetting.of(option), Object.class, value -> option.applyTo(gossip, value));
-    }
-    layers.warnOfRemovedTags(sectionTags, gossip);
+    Sections sections =
+        layers.applyTo(new Sections(new GossipOptions(), new StorageOptions(), null));
+    GossipOptions gossip = sections.gossip().setStorage(sections.storage() != null);
     checkRelations(gossip);
-    StorageOptions storage =
-        layers
-            .get(AgentSetting.STORAGE, JsonObject.class, StorageOptions::new)
-            .orElseGet(StorageOptions::new);
-    Optional<Path> file =
-        layers
-            .get(AgentSetting.DB, String.class, DataPaths::store)
-            .or(
-                () ->
-                    layers
-                        .get(AgentSetting.STORAGE, JsonObject.class, AgentSettings::file)
-                        .flatMap(given -> given))
-            .orElseGet(() -> Optional.of(defaultStore(layers, gossip, storage.getKind())));
-    Map<String, String> onQuery =
-        layers
-            .get(AgentSetting.ON_QUERY, JsonObject.class, AgentSettings::commands)
-            .orElseGet(Map::of);
-    file.ifPresent(path -> storage.setFile(path.toString()));
-    storage.setAddress(gossip.getAddress());
+    StorageOptions storage = Objects.requireNonNullElseGet(sections.storage(), StorageOptions::new);
+    if (!layers.namesStore()) {
+      storage.setFile(defaultStore(layers, gossip, storage.getKind()).toString());
+    }
+    WebOptions access = layers.access(null);
+    if (access.getActions().equals("on") && access.getUsers() == null) {
+      throw new IllegalArgumentException("--web-users is required when --web-actions is on");
+    }
     return new AgentSettings(
-        gossip.setStorage(file.isPresent()), file, storage, web(layers), access(layers), onQuery);
-  }
-
-  /** The store that the storage options name or disable, if they do either. */
-  private static Optional<Optional<Path>> file(JsonObject storage) {
-    return Optional.ofNullable(storage.getString("file")).map(DataPaths::store);
+        gossip,
+        gossip.isStorage() ? Optional.of(Path.of(storage.getFile())) : Optional.empty(),
+        storage.setAddress(gossip.getAddress()),
+        Optional.ofNullable(sections.web())
+            .map(web -> new HostAndPort(web.getHost(), web.getPort())),
+        access,
+        layers.queryCommands());
   }
 
   /** The file is named after the member, whose name an earlier release did not expand. */
@@ -89,54 +69,10 @@ public record AgentSettings(
           .filter(name -> name.contains("$"))
           .ifPresent(name -> DataPaths.checkMoved(DefaultStore.of(name, kind, folder), file));
     } catch (IllegalArgumentException e) {
-      throw new WrongUsage("the default of \"db\" depends on \"name\": " + e.getMessage());
+      throw new IllegalArgumentException(
+          "the default of \"db\" depends on \"name\": " + e.getMessage(), e);
     }
     return file;
-  }
-
-  private static Optional<HostAndPort> web(SettingLayers layers) {
-    return layers
-        .get(
-            AgentSetting.WEB,
-            String.class,
-            text ->
-                Optional.of(text).filter(value -> !SettingText.off(value)).map(AgentSettings::at))
-        .flatMap(address -> address);
-  }
-
-  private static WebOptions access(SettingLayers layers) {
-    WebOptions access =
-        layers
-            .get(AgentSetting.WEB_OPTIONS, JsonObject.class, AgentSettings::webOptions)
-            .orElseGet(WebOptions::new);
-    layers.get(AgentSetting.WEB_ACTIONS, String.class, access::setActions);
-    layers.get(
-        AgentSetting.WEB_USERS,
-        String.class,
-        text -> access.setUsers(SettingText.file(text).toString()));
-    if (access.getActions().equals("on") && access.getUsers() == null) {
-      throw new WrongUsage("--web-users is required when --web-actions is on");
-    }
-    return access;
-  }
-
-  private static WebOptions webOptions(JsonObject given) {
-    return new WebOptions(Variable.webOptions(given));
-  }
-
-  private static HostAndPort at(String text) {
-    return HostPort.parse(text, -1);
-  }
-
-  private static Map<String, String> commands(JsonObject byName) {
-    Map<String, String> commands = texts(byName);
-    commands.forEach(
-        (name, command) -> {
-          if (name.isBlank() || command.isBlank()) {
-            throw new IllegalArgumentException("must be NAME=COMMAND, was " + name + "=" + command);
-          }
-        });
-    return commands;
   }
 
   private static void checkRelations(GossipOptions gossip) {
@@ -144,12 +80,7 @@ public record AgentSettings(
       OptionValues.protocol(gossip);
       gossip.checkTogether();
     } catch (IllegalArgumentException e) {
-      throw new WrongUsage("\"gossip\": " + e.getMessage());
+      throw new IllegalArgumentException("\"gossip\": " + e.getMessage(), e);
     }
-  }
-
-  private static Map<String, String> texts(JsonObject object) {
-    return object.stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, entry -> (String) entry.getValue()));
   }
 }

@@ -1,6 +1,8 @@
 package io.gossip.cli.agent;
 
+import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.CommandFailed;
+import io.gossip.config.Variable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A command of {@code --on-query}, and its runs that have not ended. All calls block. */
 final class QueryScript {
+  /** Variables that must not be passed on to other programs. */
+  static final Set<String> SECRET_VARIABLES =
+      Set.of(Variable.ENCRYPT.variable(), Variable.GOSSIP.variable(), AgentApi.PASSWORD);
+
   private static final long POLL_MILLIS = 2;
 
   private final String command;
@@ -44,7 +50,7 @@ final class QueryScript {
       throws IOException, InterruptedException, CommandFailed {
     ProcessBuilder builder =
         new ProcessBuilder("/bin/sh", "-c", command).redirectError(ProcessBuilder.Redirect.INHERIT);
-    builder.environment().keySet().removeAll(AgentSetting.secretVariables());
+    builder.environment().keySet().removeAll(SECRET_VARIABLES);
     builder.environment().values().removeIf(value -> key != null && value.contains(key));
     builder.environment().putAll(environment);
     Process process = builder.start();

@@ -3,11 +3,11 @@ package io.gossip.cli.bench;
 import io.gossip.bench.GossipPeers;
 import io.gossip.bench.PeerKind;
 import io.gossip.bench.PeerKinds;
-import io.gossip.cli.agent.AgentSetting;
 import io.gossip.cli.agent.AgentSettings;
-import io.gossip.cli.agent.SettingLayers;
 import io.gossip.cli.common.FieldText;
 import io.gossip.cli.common.WrongUsage;
+import io.gossip.config.SettingLayers;
+import io.gossip.config.Variable;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -85,23 +85,29 @@ final class BenchKind {
   }
 
   private GossipOptions options() {
+    try {
+      return layeredOptions();
+    } catch (IllegalArgumentException e) {
+      throw new WrongUsage(e.getMessage());
+    }
+  }
+
+  private GossipOptions layeredOptions() {
     SettingLayers layers = new SettingLayers();
     if (config != null) {
-      layers.file(config);
+      layers.agentFile(config, System.getenv());
     }
     JsonObject gossip =
-        layers
-            .get(AgentSetting.GOSSIP, JsonObject.class, JsonObject::copy)
-            .orElseGet(JsonObject::new);
+        layers.get(Variable.GOSSIP, JsonObject.class, JsonObject::copy).orElseGet(JsonObject::new);
     set.forEach(setting -> FieldText.put(setting, gossip));
     checked(gossip);
     boolean chosen =
         gossip.containsKey("dialect")
-            || layers.get(AgentSetting.DIALECT, String.class, text -> text).isPresent();
+            || layers.get(Variable.DIALECT, String.class, text -> text).isPresent();
     layers
-        .flag(AgentSetting.GOSSIP, gossip)
-        .flag(AgentSetting.DIALECT, dialect == null && !chosen ? "memberlist" : dialect)
-        .flag(AgentSetting.DB, "none");
+        .flag(Variable.GOSSIP, gossip)
+        .flag(Variable.DIALECT, dialect == null && !chosen ? "memberlist" : dialect)
+        .flag(Variable.DB, "none");
     return AgentSettings.of(layers).gossip();
   }
 

@@ -3,8 +3,8 @@ package io.gossip.cli.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gossip.cli.common.WrongUsage;
 import io.gossip.config.Logged;
+import io.gossip.config.SettingLayers;
 import io.gossip.node.GossipOptions;
 import io.gossip.web.WebOptions;
 import java.io.IOException;
@@ -67,7 +67,6 @@ class AgentFileTest {
             """
             name: "12"
             profile: "WAN"
-            db: "False"
             gossip: {indirectChecks: "5", compression: 'false'}
             webOptions: {maxStreams: "7"}
             """);
@@ -75,7 +74,7 @@ class AgentFileTest {
     assertThat(settings.gossip().getProfile()).isEqualTo("wan");
     assertThat(settings.gossip().getIndirectChecks()).isEqualTo(5);
     assertThat(settings.gossip().isCompression()).isFalse();
-    assertThat(settings.db()).isEmpty();
+    assertThat(read("db: \"False\"").db()).isEmpty();
     assertThat(settings.storage().getHistoryDays()).isEqualTo(2);
     assertThat(settings.storage().getKind()).isEqualTo("file");
     assertThat(settings.access().getMaxStreams()).isEqualTo(7);
@@ -173,7 +172,8 @@ class AgentFileTest {
           gossip:; host: [::] ~ line 2, column 9: invalid YAML
           """)
   void rejectsWithTheCause(String text, String message) {
-    WrongUsage failure = assertThrows(WrongUsage.class, () -> read(text.replace("KEY", KEY)));
+    IllegalArgumentException failure =
+        assertThrows(IllegalArgumentException.class, () -> read(text.replace("KEY", KEY)));
     assertThat(failure.getMessage())
         .contains(message.replace("FILE", file(text).toString()))
         .doesNotContain(KEY.substring(0, 8));
@@ -214,7 +214,7 @@ class AgentFileTest {
   @Test
   void limitsTheValuesOfJson() {
     String json = "{\"join\": [" + "{},".repeat(1_300_000) + "{}]}";
-    assertThat(assertThrows(WrongUsage.class, () -> read(json)))
+    assertThat(assertThrows(IllegalArgumentException.class, () -> read(json)))
         .hasMessageContaining("exceeds the limit of 100000 values");
   }
 
@@ -223,7 +223,7 @@ class AgentFileTest {
   void doesNotStartBesideAFileUnderTheLiteralName(String field) throws IOException {
     environment.put("POD", "_a");
     Path literal = Files.writeString(folder.resolve("${POD}.data"), "data");
-    assertThat(assertThrows(WrongUsage.class, () -> read(field + literal)))
+    assertThat(assertThrows(IllegalArgumentException.class, () -> read(field + literal)))
         .hasMessageContainingAll(literal.toString(), folder.resolve("_a.data").toString());
     Files.move(literal, folder.resolve("_a.data"));
     read(field + literal);
@@ -244,7 +244,7 @@ class AgentFileTest {
   }
 
   @Test
-  void aVariableKeepsTheLoginAndTlsUnlessItNamesThem() {
+  void aVariableReplacesOnlyTheWebOptionsThatItNames() {
     String file =
         "webOptions: {reading: login, tlsCertificate: /a.pem, tlsKey: /b.pem, allowedHosts: [x], eventsKept: 9}";
     environment.put("GOSSIP_WEB_OPTIONS", "{\"maxStreams\": 200}");
@@ -254,10 +254,9 @@ class AgentFileTest {
             .setTlsCertificate(Path.of("/a.pem").toString())
             .setTlsKey(Path.of("/b.pem").toString())
             .setAllowedHosts(List.of("x"))
+            .setEventsKept(9)
             .setMaxStreams(200);
     assertThat(read(file).access().toJson()).isEqualTo(expected.toJson());
-    assertThat(Logged.during(() -> read(file)))
-        .contains("GOSSIP_WEB_OPTIONS replaces all of \"webOptions\", which removes eventsKept;");
 
     environment.put("GOSSIP_WEB_OPTIONS", "{\"reading\": \"open\", \"tlsKey\": null}");
     assertThat(read(file).access().getReading()).isEqualTo("open");
@@ -265,17 +264,41 @@ class AgentFileTest {
   }
 
   @Test
-  void aVariableKeepsTheKeysOfTheGossipSection() {
+  void aVariableReplacesOnlyTheGossipOptionsThatItNames() {
     String file =
         "gossip: {encrypt: '" + KEY + "', verifyIncoming: false, label: blue, seeds: [a]}";
     environment.put("GOSSIP_GOSSIP", "{\"watchers\": 1}");
     GossipOptions gossip = read(file).gossip();
     assertThat(gossip.getEncrypt()).isEqualTo(KEY);
     assertThat(gossip.isVerifyIncoming()).isFalse();
-    assertThat(gossip.getSeeds()).isEmpty();
-    assertThat(Logged.during(() -> read(file)))
-        .contains("removes label", "seeds")
-        .doesNotContain(KEY);
+    assertThat(gossip.getSeeds()).containsExactly("a");
+    assertThat(gossip.getLabel()).isEqualTo("blue");
+    assertThat(gossip.getWatchers()).isEqualTo(1);
+
+    environment.put("GOSSIP_GOSSIP", "{\"seeds\": null, \"label\": \"green\"}");
+    assertThat(read(file).gossip().getSeeds()).isEmpty();
+    assertThat(read(file).gossip().getLabel()).isEqualTo("green");
+    assertThat(read(file + ";label: red").gossip().getLabel()).isEqualTo("red");
+  }
+
+  @Test
+  void aVariableKeepsTheStoreOfTheFileUnlessItNamesAnother() {
+    String file = "name: a;storage: {file: b.db}";
+    environment.put("GOSSIP_STORAGE", "{\"historyDays\": 2}");
+    assertThat(read(file).db()).contains(Path.of("b.db"));
+    environment.put("GOSSIP_STORAGE", "{\"file\": \"c.db\"}");
+    assertThat(read(file).db()).contains(Path.of("c.db"));
+    assertThat(read(file + ";db: d.db").db()).contains(Path.of("d.db"));
+    environment.put("GOSSIP_STORAGE", "{\"file\": null}");
+    assertThat(read(file).db()).contains(Path.of("gossip-a.db"));
+  }
+
+  @Test
+  void aVariableReplacesAllQueryCommandsAndWarnsOfThoseItRemoves() {
+    environment.put("GOSSIP_ON_QUERY", "{\"who\": \"id\"}");
+    assertThat(read("onQuery: {load: uptime}").onQuery()).isEqualTo(Map.of("who", "id"));
+    assertThat(Logged.during(() -> read("onQuery: {load: uptime}")))
+        .contains("GOSSIP_ON_QUERY replaces all of \"onQuery\", which removes load;");
   }
 
   @ParameterizedTest
@@ -291,7 +314,7 @@ class AgentFileTest {
   @ValueSource(strings = {"db=pg://u:SECRET@h1,h2", "db=SECRET,db=SECRET"})
   void anErrorInTagsQuotesNoValue(String tags) {
     environment.put("GOSSIP_TAGS", tags);
-    assertThat(assertThrows(WrongUsage.class, () -> read("name: a")).getMessage())
+    assertThat(assertThrows(IllegalArgumentException.class, () -> read("name: a")).getMessage())
         .startsWith("GOSSIP_TAGS: ")
         .doesNotContain("SECRET");
   }
@@ -326,7 +349,9 @@ class AgentFileTest {
   void doesNotStartBesideDataUnderTheQuotedName() throws IOException {
     environment.put("POD", "'_a'");
     Path quoted = Files.writeString(folder.resolve("'_a'.db"), "data");
-    assertThat(assertThrows(WrongUsage.class, () -> read("db: " + folder + "/${POD}.db")))
+    assertThat(
+            assertThrows(
+                IllegalArgumentException.class, () -> read("db: " + folder + "/${POD}.db")))
         .hasMessageContainingAll(quoted.toString(), folder.resolve("_a.db").toString());
   }
 
@@ -340,11 +365,10 @@ class AgentFileTest {
   }
 
   @Test
-  void aVariableThatTheFileUsesIsNotMisnamed() throws IOException {
+  void aVariableThatTheFileUsesIsNotMisnamed() {
     environment.putAll(Map.of("GOSSIP_KEY", KEY, "GOSSIP_SEEDS", "a", "GOSSIP_PORT", "1"));
-    String text = "encrypt: ${GOSSIP_KEY}\njoin: ${GOSSIP_SEEDS:-b}";
-    Files.writeString(file(text), text);
-    assertThat(new SettingLayers().file(file(text), environment).misnamed(environment))
+    assertThat(Logged.during(() -> read("encrypt: ${GOSSIP_KEY};join: ${GOSSIP_SEEDS:-b}")).lines())
+        .filteredOn(line -> line.contains("unknown environment variable"))
         .singleElement()
         .asString()
         .contains("GOSSIP_PORT");
@@ -353,7 +377,7 @@ class AgentFileTest {
   @Test
   void limitsTheValuesOfAListInOneString() {
     String json = "{\"join\": \"" + "a,".repeat(1_900_000) + "\"}";
-    assertThat(assertThrows(WrongUsage.class, () -> read(json)))
+    assertThat(assertThrows(IllegalArgumentException.class, () -> read(json)))
         .hasMessageContaining("exceeds the limit of 100000 values");
   }
 
@@ -369,7 +393,8 @@ class AgentFileTest {
           webOptions: {tlsKey: "file:///key"} | not a URL
           """)
   void rejectsMisplacedOptionsAndMisreadPaths(String file, String message) {
-    assertThat(assertThrows(WrongUsage.class, () -> read(file))).hasMessageContaining(message);
+    assertThat(assertThrows(IllegalArgumentException.class, () -> read(file)))
+        .hasMessageContaining(message);
   }
 
   /** Without the underscore, a path under a random directory can resemble a key and be masked. */
@@ -384,6 +409,6 @@ class AgentFileTest {
       throw new UncheckedIOException(e);
     }
     return AgentSettings.of(
-        new SettingLayers().file(file(text), environment).environment(environment));
+        new SettingLayers().agentFile(file(text), environment).environment(environment));
   }
 }

@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.cli.common.WrongUsage;
+import io.gossip.config.SettingLayers;
 import io.gossip.config.SettingText;
+import io.gossip.config.Variable;
 import io.gossip.member.HostAndPort;
 import io.gossip.web.WebOptions;
 import io.vertx.core.json.JsonArray;
@@ -36,18 +37,22 @@ class AgentSettingsTest {
     AgentSettings settings =
         AgentSettings.of(
             new SettingLayers()
-                .file(file("{\"name\":\"a\",\"storage\":{\"kind\":\"file\",\"historyDays\":2}}")));
+                .agentFile(
+                    file("{\"name\":\"a\",\"storage\":{\"kind\":\"file\",\"historyDays\":2}}"),
+                    Map.of()));
     assertEquals(Optional.of(Path.of("gossip-a.json")), settings.db());
     assertEquals("gossip-a.json", settings.storage().getFile());
     assertEquals(2, settings.storage().getHistoryDays());
-    SettingLayers tape = new SettingLayers().file(file("{\"storage\":{\"kind\":\"tape\"}}"));
-    WrongUsage wrong = assertThrows(WrongUsage.class, () -> AgentSettings.of(tape));
+    SettingLayers tape =
+        new SettingLayers().agentFile(file("{\"storage\":{\"kind\":\"tape\"}}"), Map.of());
+    IllegalArgumentException wrong =
+        assertThrows(IllegalArgumentException.class, () -> AgentSettings.of(tape));
     assertTrue(wrong.getMessage().contains("kind must be one of sqlite, file, memory"));
   }
 
   @Test
   void hasTheDefaultsOfTheContract() {
-    AgentSettings settings = AgentSettings.of(new SettingLayers().flag(AgentSetting.NAME, "a/1"));
+    AgentSettings settings = AgentSettings.of(new SettingLayers().flag(Variable.NAME, "a/1"));
     assertEquals("127.0.0.1", settings.gossip().getHost());
     assertEquals(7946, settings.gossip().getPort());
     assertEquals("lan", settings.gossip().getProfile());
@@ -67,14 +72,14 @@ class AgentSettingsTest {
             """);
     SettingLayers layers =
         new SettingLayers()
-            .file(file)
+            .agentFile(file, Map.of())
             .environment(
                 Map.of(
                     "GOSSIP_NAME", "env",
                     "GOSSIP_BIND", "127.0.0.1:2",
                     "GOSSIP_TAGS", "zone=e, role=web"))
-            .flag(AgentSetting.NAME, "flag")
-            .flag(AgentSetting.PROFILE, null);
+            .flag(Variable.NAME, "flag")
+            .flag(Variable.PROFILE, null);
     AgentSettings settings = AgentSettings.of(layers);
     assertEquals("flag", settings.gossip().getName());
     assertEquals(2, settings.gossip().getPort());
@@ -86,18 +91,21 @@ class AgentSettingsTest {
   @Test
   void theBoundsOfTheDashboardAreSettingsToo() throws IOException {
     Path file = file("{\"webOptions\":{\"maxStreams\":500,\"eventsKept\":9}}");
-    WebOptions web = AgentSettings.of(none().file(file)).access();
+    WebOptions web = AgentSettings.of(none().agentFile(file, Map.of())).access();
     assertEquals(500, web.getMaxStreams());
     assertEquals(9, web.getEventsKept());
     Path port = file("{\"webOptions\":{\"port\":80}}");
-    WrongUsage refused = assertThrows(WrongUsage.class, () -> AgentSettings.of(none().file(port)));
+    IllegalArgumentException refused =
+        assertThrows(
+            IllegalArgumentException.class,
+            () -> AgentSettings.of(none().agentFile(port, Map.of())));
     assertTrue(refused.getMessage().contains("eventsKept, maxStreams"), refused.getMessage());
   }
 
   @Test
   void theFilesOfTheCertificateAreSettingsToo() throws IOException {
     Path file = file("{\"webOptions\":{\"tlsCertificate\":\"~/a.pem\",\"tlsKey\":\"/b.pem\"}}");
-    WebOptions web = AgentSettings.of(none().file(file)).access();
+    WebOptions web = AgentSettings.of(none().agentFile(file, Map.of())).access();
     assertEquals(
         Path.of(System.getProperty("user.home"), "a.pem").toString(), web.getTlsCertificate());
     assertEquals(Path.of("/b.pem").toString(), web.getTlsKey());
@@ -106,16 +114,17 @@ class AgentSettingsTest {
   @Test
   void anEmptyVariableIsNotSet() throws IOException {
     Map<String, String> empty = new TreeMap<>();
-    for (AgentSetting setting : AgentSetting.values()) {
+    for (Variable setting : Variable.ofAgent()) {
       empty.put(setting.variable(), " ");
     }
     Path file = file("{\"name\":\"a\",\"join\":[\"a:1\"],\"db\":\"none\",\"tags\":{\"k\":\"v\"}}");
-    AgentSettings settings = AgentSettings.of(new SettingLayers().file(file).environment(empty));
+    AgentSettings settings =
+        AgentSettings.of(new SettingLayers().agentFile(file, Map.of()).environment(empty));
     assertEquals("a", settings.gossip().getName());
     assertEquals(List.of("a:1"), settings.gossip().getSeeds());
     assertEquals(Map.of("k", "v"), settings.gossip().getTags());
     Map<String, String> none = Map.of("GOSSIP_JOIN", "[]", "GOSSIP_TAGS", "{}");
-    settings = AgentSettings.of(new SettingLayers().file(file).environment(none));
+    settings = AgentSettings.of(new SettingLayers().agentFile(file, Map.of()).environment(none));
     assertEquals(List.of(), settings.gossip().getSeeds());
     assertEquals(Map.of(), settings.gossip().getTags());
   }
@@ -171,14 +180,14 @@ class AgentSettingsTest {
   @ParameterizedTest
   @ValueSource(strings = {"none", "None", "NONE", "off"})
   void aStoreThatIsSwitchedOffIsNoFile(String text) {
-    SettingLayers layers = new SettingLayers().flag(AgentSetting.NAME, "a");
-    assertTrue(AgentSettings.of(layers.flag(AgentSetting.DB, text)).db().isEmpty());
+    SettingLayers layers = new SettingLayers().flag(Variable.NAME, "a");
+    assertTrue(AgentSettings.of(layers.flag(Variable.DB, text)).db().isEmpty());
   }
 
   @Test
   void homeIsTheUsersFolderInAllFilesThatAreNamed() throws IOException {
     Path file = file("{\"db\":\"~/g.db\",\"keyring\":\"~/k.json\",\"webUsers\":\"~/users\"}");
-    AgentSettings settings = AgentSettings.of(new SettingLayers().file(file));
+    AgentSettings settings = AgentSettings.of(new SettingLayers().agentFile(file, Map.of()));
     Path home = Path.of(System.getProperty("user.home"));
     assertEquals(Optional.of(home.resolve("g.db")), settings.db());
     assertEquals(home.resolve("k.json").toString(), settings.gossip().getKeyring());
@@ -189,13 +198,14 @@ class AgentSettingsTest {
   void aFileThatIsNamedIsUsedEvenIfItIsCalledAsTheDefault() throws IOException {
     Path file = file("{\"name\":\"a\",\"storage\":{\"file\":\"gossip.db\"}}");
     assertEquals(
-        Optional.of(Path.of("gossip.db")), AgentSettings.of(new SettingLayers().file(file)).db());
+        Optional.of(Path.of("gossip.db")),
+        AgentSettings.of(new SettingLayers().agentFile(file, Map.of())).db());
   }
 
   @Test
   void nullIsNotSetAndKeywordsMayHaveSpaces() throws IOException {
     Path file = file("{\"name\":null,\"db\":\"none\",\"profile\":\" WAN\",\"tags\":null}");
-    AgentSettings settings = AgentSettings.of(new SettingLayers().file(file));
+    AgentSettings settings = AgentSettings.of(new SettingLayers().agentFile(file, Map.of()));
     assertNull(settings.gossip().getName());
     assertEquals("wan", settings.gossip().getProfile());
   }
@@ -203,15 +213,16 @@ class AgentSettingsTest {
   @Test
   void commentsAreNotTold() throws IOException {
     Path file = file("{\"db\":\"none\",\"tags\":{\"//\":\"who we are\",\"role\":\"web\"}}");
-    AgentSettings settings = AgentSettings.of(new SettingLayers().file(file));
+    AgentSettings settings = AgentSettings.of(new SettingLayers().agentFile(file, Map.of()));
     assertEquals(Map.of("role", "web"), settings.gossip().getTags());
   }
 
   @Test
   void moreTagsThanOthersHearAreRefusedAtTheStart() throws IOException {
     Path file = file("{\"db\":\"none\",\"tags\":{\"a\":\"" + "x".repeat(520) + "\"}}");
-    SettingLayers layers = new SettingLayers().file(file);
-    WrongUsage wrong = assertThrows(WrongUsage.class, () -> AgentSettings.of(layers));
+    SettingLayers layers = new SettingLayers().agentFile(file, Map.of());
+    IllegalArgumentException wrong =
+        assertThrows(IllegalArgumentException.class, () -> AgentSettings.of(layers));
     assertEquals(
         "\"tags\" in " + file + ": tags must not exceed 512 bytes, was 527 bytes",
         wrong.getMessage());
@@ -231,34 +242,35 @@ class AgentSettingsTest {
         none().environment(Map.of("GOSSIP_WEB_ACTIONS", "on", "GOSSIP_WEB_USERS", "users"));
     assertEquals("on", AgentSettings.of(layers).access().getActions());
     assertEquals("users", AgentSettings.of(layers).access().getUsers());
-    WrongUsage nobody =
+    IllegalArgumentException nobody =
         assertThrows(
-            WrongUsage.class, () -> AgentSettings.of(none().flag(AgentSetting.WEB_ACTIONS, "on")));
+            IllegalArgumentException.class,
+            () -> AgentSettings.of(none().flag(Variable.WEB_ACTIONS, "on")));
     assertTrue(nobody.getMessage().startsWith("--web-users is required"), nobody.getMessage());
   }
 
   @Test
   void aDatabaseWithoutANameLeavesTheNameToTheDatabase() {
-    AgentSettings settings = AgentSettings.of(new SettingLayers().flag(AgentSetting.DB, "x.db"));
+    AgentSettings settings = AgentSettings.of(new SettingLayers().flag(Variable.DB, "x.db"));
     assertNull(settings.gossip().getName());
   }
 
   @Test
   void readsWhereToListen() {
     SettingLayers layers =
-        none().flag(AgentSetting.WEB, "[::1]:80").flag(AgentSetting.ADVERTISE, "10.0.0.1");
+        none().flag(Variable.WEB, "[::1]:80").flag(Variable.ADVERTISE, "10.0.0.1");
     AgentSettings settings = AgentSettings.of(layers);
     assertEquals(Optional.of(new HostAndPort("::1", 80)), settings.web());
     assertEquals("10.0.0.1", settings.gossip().getAdvertiseHost());
     assertNull(settings.gossip().getAdvertisePort());
-    assertTrue(AgentSettings.of(none().flag(AgentSetting.WEB, "off")).web().isEmpty());
+    assertTrue(AgentSettings.of(none().flag(Variable.WEB, "off")).web().isEmpty());
   }
 
   @Test
   void keysAndLabelsComeThroughAllLayers() throws IOException {
     SettingLayers layers =
         none()
-            .file(file("{\"label\":\"blue\",\"keyring\":\"keys.json\"}"))
+            .agentFile(file("{\"label\":\"blue\",\"keyring\":\"keys.json\"}"), Map.of())
             .environment(Map.of("GOSSIP_ENCRYPT", KEY, "GOSSIP_LABEL", "green"));
     AgentSettings settings = AgentSettings.of(layers);
     assertEquals("green", settings.gossip().getLabel());
@@ -272,15 +284,18 @@ class AgentSettingsTest {
     for (SettingLayers layers :
         List.of(
             none().environment(Map.of("GOSSIP_ENCRYPT", wrong)),
-            none().flag(AgentSetting.ENCRYPT, wrong),
-            none().file(file("{\"encrypt\":\"" + wrong + "\"}")),
-            none().file(file("{\"gossip\":{\"encrypt\":\"" + wrong + "\"}}")))) {
-      WrongUsage failure = assertThrows(WrongUsage.class, () -> AgentSettings.of(layers));
+            none().flag(Variable.ENCRYPT, wrong),
+            none().agentFile(file("{\"encrypt\":\"" + wrong + "\"}"), Map.of()),
+            none().agentFile(file("{\"gossip\":{\"encrypt\":\"" + wrong + "\"}}"), Map.of()))) {
+      IllegalArgumentException failure =
+          assertThrows(IllegalArgumentException.class, () -> AgentSettings.of(layers));
       assertTrue(failure.getMessage().contains("16, 24 or 32 bytes"), failure.getMessage());
       assertFalse(failure.getMessage().contains(wrong), failure.getMessage());
     }
     Path list = file("{\"encrypt\":[\"" + KEY + "\"]}");
-    WrongUsage failure = assertThrows(WrongUsage.class, () -> new SettingLayers().file(list));
+    IllegalArgumentException failure =
+        assertThrows(
+            IllegalArgumentException.class, () -> new SettingLayers().agentFile(list, Map.of()));
     assertTrue(failure.getMessage().endsWith("must be a string"), failure.getMessage());
   }
 
@@ -290,17 +305,16 @@ class AgentSettingsTest {
     Map<String, String> expected = Map.of("load", "cut -d, -f1 /proc/loadavg");
     SettingLayers layers = none().environment(Map.of("GOSSIP_ON_QUERY", json));
     assertEquals(expected, AgentSettings.of(layers).onQuery());
-    layers = none().file(file("{\"onQuery\":" + json + "}"));
+    layers = none().agentFile(file("{\"onQuery\":" + json + "}"), Map.of());
     assertEquals(expected, AgentSettings.of(layers).onQuery());
-    SettingLayers empty = none().flag(AgentSetting.ON_QUERY, new JsonObject().put("load", " "));
-    assertThrows(WrongUsage.class, () -> AgentSettings.of(empty));
+    SettingLayers empty = none().flag(Variable.ON_QUERY, new JsonObject().put("load", " "));
+    assertThrows(IllegalArgumentException.class, () -> AgentSettings.of(empty));
   }
 
   @Test
   void commandsOfQueriesDoNotGetTheAgentsSecrets() {
     assertEquals(
-        Set.of("GOSSIP_ENCRYPT", "GOSSIP_GOSSIP", "GOSSIP_PASSWORD"),
-        AgentSetting.secretVariables());
+        Set.of("GOSSIP_ENCRYPT", "GOSSIP_GOSSIP", "GOSSIP_PASSWORD"), QueryScript.SECRET_VARIABLES);
   }
 
   @ParameterizedTest
@@ -337,42 +351,47 @@ class AgentSettingsTest {
       })
   void namesTheWrongFieldAndItsRule(String json, String source, String rule) throws IOException {
     Path file = file(json);
-    WrongUsage failure =
+    IllegalArgumentException failure =
         assertThrows(
-            WrongUsage.class,
-            () -> AgentSettings.of(new SettingLayers().file(file).flag(AgentSetting.DB, "none")));
+            IllegalArgumentException.class,
+            () ->
+                AgentSettings.of(
+                    new SettingLayers().agentFile(file, Map.of()).flag(Variable.DB, "none")));
     assertTrue(failure.getMessage().contains(source), failure.getMessage());
     assertTrue(failure.getMessage().contains(rule), failure.getMessage());
   }
 
   @Test
   void namesTheWrongVariableAndTheWrongFlag() {
-    WrongUsage variable =
+    IllegalArgumentException variable =
         assertThrows(
-            WrongUsage.class, () -> new SettingLayers().environment(Map.of("GOSSIP_TAGS", "zone")));
+            IllegalArgumentException.class,
+            () -> AgentSettings.of(none().environment(Map.of("GOSSIP_TAGS", "zone"))));
     assertEquals(
         "GOSSIP_TAGS: must be KEY=VALUE,KEY=VALUE, but entry 1 is not; write a JSON object if a value contains a comma",
         variable.getMessage());
-    WrongUsage flag =
+    IllegalArgumentException flag =
         assertThrows(
-            WrongUsage.class,
-            () -> AgentSettings.of(none().flag(AgentSetting.JOIN, new JsonArray().add("a:b"))));
+            IllegalArgumentException.class,
+            () -> AgentSettings.of(none().flag(Variable.JOIN, new JsonArray().add("a:b"))));
     assertTrue(flag.getMessage().startsWith("--join: seeds must be HOST"), flag.getMessage());
   }
 
   @Test
   void namesValuesThatDoNotGoTogether() {
     JsonObject slow = new JsonObject().put("probeTimeoutMillis", 2000);
-    WrongUsage failure =
+    IllegalArgumentException failure =
         assertThrows(
-            WrongUsage.class, () -> AgentSettings.of(none().flag(AgentSetting.GOSSIP, slow)));
+            IllegalArgumentException.class,
+            () -> AgentSettings.of(none().flag(Variable.GOSSIP, slow)));
     assertTrue(failure.getMessage().contains("probeInterval"), failure.getMessage());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"lan", "wan", "local"})
   void theFilesInConfAreGood(String profile) {
-    SettingLayers layers = new SettingLayers().file(Path.of("conf", profile + ".json"));
+    SettingLayers layers =
+        new SettingLayers().agentFile(Path.of("conf", profile + ".json"), Map.of());
     assertEquals(profile, AgentSettings.of(layers).gossip().getProfile());
   }
 
@@ -381,7 +400,6 @@ class AgentSettingsTest {
     String yaml =
 """
 name: 0123
-db: off
 web: off
 join: [a:1]
 tags: {version: 1.10}
@@ -390,18 +408,20 @@ storage: {historyDays: 2}
 webOptions: {maxStreams: 7}
 """;
     Path file = Files.writeString(folder.resolve("agent.yaml"), yaml);
-    AgentSettings settings = AgentSettings.of(new SettingLayers().file(file));
+    AgentSettings settings = AgentSettings.of(new SettingLayers().agentFile(file, Map.of()));
     assertEquals("0123", settings.gossip().getName());
-    assertEquals(Optional.empty(), settings.db());
     assertEquals(List.of("a:1"), settings.gossip().getSeeds());
     assertEquals(Map.of("version", "1.10"), settings.gossip().getTags());
     assertEquals(5, settings.gossip().getIndirectChecks());
     assertEquals(2, settings.storage().getHistoryDays());
     assertEquals(7, settings.access().getMaxStreams());
+    Files.writeString(file, yaml + "db: off");
+    assertEquals(
+        Optional.empty(), AgentSettings.of(new SettingLayers().agentFile(file, Map.of())).db());
   }
 
   private static SettingLayers none() {
-    return new SettingLayers().flag(AgentSetting.DB, "none");
+    return new SettingLayers().flag(Variable.DB, "none");
   }
 
   private Path file(String json) throws IOException {

@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.config;
 
 import io.gossip.bus.ConfigReader;
-import io.gossip.config.Expansion;
+import io.gossip.config.SettingLayers;
 import io.gossip.integration.cluster.ClusteredBusOptions;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.vertx.core.json.JsonObject;
@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +61,10 @@ public final class ConfigFile {
     }
     try {
       JsonObject section = JsonObject.of("eventBus", content().getValue("eventBus"));
-      return new GossipClusterOptions(expanded(location(), section, environment)).getEventBus();
+      JsonObject expanded =
+          new SettingLayers()
+              .memberFile(location(), section, GossipClusterOptions.class, environment);
+      return new GossipClusterOptions(expanded).getEventBus();
     } catch (IllegalArgumentException reportedByRead) {
       return null;
     }
@@ -74,12 +76,6 @@ public final class ConfigFile {
     return file != null ? reader.read(Path.of(file)) : reader.read(resources().get(0));
   }
 
-  private static JsonObject expanded(
-      String file, JsonObject written, Map<String, String> environment) {
-    return new Expansion(file, environment, Set.of())
-        .apply(written, ConfigReader.fieldTypes(GossipClusterOptions.class));
-  }
-
   /** Like {@link #read(Map)}, for JSON that takes the place of the file. */
   public static Configuration read(JsonObject json, Map<String, String> environment) {
     return options(
@@ -88,15 +84,17 @@ public final class ConfigFile {
 
   private static Configuration options(
       String file, JsonObject written, Map<String, String> environment) {
-    ClusterVariables.warnIfMisnamed(written, environment);
-    JsonObject json = expanded(file, written, environment);
+    SettingLayers layers = new SettingLayers();
+    JsonObject json = layers.memberFile(file, written, GossipClusterOptions.class, environment);
+    layers.environment(environment);
+    ClusterVariables.warnOfAgentVariables(environment);
     GossipClusterOptions fromFile;
     try {
       fromFile = new GossipClusterOptions(json);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
     }
-    GossipClusterOptions options = ClusterVariables.apply(fromFile, environment);
+    GossipClusterOptions options = ClusterVariables.apply(fromFile, layers);
     List<String> nodeFields =
         json.fieldNames().stream()
             .filter(
@@ -110,7 +108,7 @@ public final class ConfigFile {
     return new Configuration(
         options,
         nodeFields,
-        () -> ClusterVariables.access(fromFile, environment),
+        () -> layers.access(fromFile.getWeb()),
         !file.equals(NO_FILE) || !variables.isEmpty(),
         source,
         null);
