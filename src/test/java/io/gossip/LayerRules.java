@@ -54,7 +54,7 @@ abstract class LayerRules {
           composition: vertx node storage web bus
           integration: vertx client bus member
           integration.cluster: vertx composition config node storage web bus raft singleton keyed calls member
-          app: vertx integration.cluster composition node storage web client bus member
+          app: vertx integration.cluster composition config node storage web client bus member
           bench: vertx app integration.cluster node client bus member
           cli: vertx bench integration.cluster composition config node storage web health client remote sim bus member
           """);

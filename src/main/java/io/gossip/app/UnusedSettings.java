@@ -1,5 +1,7 @@
 package io.gossip.app;
 
+import io.gossip.config.UsedBy.Part;
+import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.config.Configuration;
 import java.util.List;
 import java.util.Optional;
@@ -8,8 +10,9 @@ import java.util.Set;
 /** Finds the fields of the file that have no effect on a member without the cluster manager. */
 final class UnusedSettings {
   private static final Set<String> OF_EVENT_BUS =
-      Set.of("eventBus", "drainMillis", "maxAvoidedPercent");
-  private static final Set<String> OF_JOIN = Set.of("joinMillis", "startAlone", "confirmMillis");
+      Part.EVENT_BUS.optionsIn(GossipClusterOptions.class);
+  private static final Set<String> OF_ANY_BACKEND =
+      Part.ANY_BACKEND.optionsIn(GossipClusterOptions.class);
 
   private UnusedSettings() {}
 
@@ -36,6 +39,6 @@ final class UnusedSettings {
       return !OF_EVENT_BUS.contains(field);
     }
     return field.equals("sharedData")
-        || (configuration.agreement() != null && OF_JOIN.contains(field));
+        || (configuration.agreement() != null && OF_ANY_BACKEND.contains(field));
   }
 }

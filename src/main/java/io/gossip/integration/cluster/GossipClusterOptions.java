@@ -5,6 +5,8 @@ import io.gossip.bus.JsonText;
 import io.gossip.bus.OptionRule;
 import io.gossip.config.MisplacedOptions;
 import io.gossip.config.SettingText;
+import io.gossip.config.UsedBy;
+import io.gossip.config.UsedBy.Part;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;
@@ -46,16 +48,30 @@ public final class GossipClusterOptions {
   private long maxQueuedBytes = DEFAULT_MAX_QUEUED_BYTES;
   private @Nullable StorageOptions storage;
   private @Nullable WebOptions web;
+
+  @UsedBy(Part.EVENT_BUS)
   private @Nullable ClusteredBusOptions eventBus;
+
   private @Nullable String sharedData;
   private @Nullable String dataDirectory;
   private boolean client;
   private long dataId;
+
+  @UsedBy(Part.ANY_BACKEND)
   private int joinMillis = DEFAULT_JOIN_MILLIS;
+
+  @UsedBy(Part.ANY_BACKEND)
   private boolean startAlone = DEFAULT_START_ALONE;
+
+  @UsedBy(Part.ANY_BACKEND)
   private int confirmMillis = DEFAULT_CONFIRM_MILLIS;
+
+  @UsedBy(Part.EVENT_BUS)
   private int drainMillis = DEFAULT_DRAIN_MILLIS;
+
+  @UsedBy(Part.EVENT_BUS)
   private int maxAvoidedPercent = DEFAULT_MAX_AVOIDED_PERCENT;
+
   private @Nullable Integer expectNodes;
   private int takeoverDelayMillis = DEFAULT_TAKEOVER_DELAY_MILLIS;
   private int voters = DEFAULT_VOTERS;

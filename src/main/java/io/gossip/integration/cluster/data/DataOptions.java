@@ -1,10 +1,12 @@
 package io.gossip.integration.cluster.data;
 
 import io.gossip.bus.OptionRule;
+import io.gossip.config.UsedBy.Part;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.replicated.EngineVersion;
 import io.gossip.raft.model.Limits;
 import io.gossip.raft.model.Settings;
+import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,11 +85,9 @@ public final class DataOptions {
 
   /** Returns the options that also apply to a member with the application's own backend. */
   static GossipClusterOptions withoutRaft(GossipClusterOptions options) {
-    return new GossipClusterOptions()
-        .setGossip(options.getGossip())
-        .setJoinMillis(options.getJoinMillis())
-        .setStartAlone(options.isStartAlone())
-        .setConfirmMillis(options.getConfirmMillis());
+    JsonObject json = options.toJson();
+    json.fieldNames().retainAll(Part.ANY_BACKEND.optionsIn(GossipClusterOptions.class));
+    return new GossipClusterOptions(json).setGossip(options.getGossip());
   }
 
   /**
