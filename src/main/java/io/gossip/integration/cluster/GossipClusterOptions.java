@@ -14,7 +14,6 @@ import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +71,7 @@ public final class GossipClusterOptions {
   @UsedBy(Part.EVENT_BUS)
   private int maxAvoidedPercent = DEFAULT_MAX_AVOIDED_PERCENT;
 
-  private @Nullable Integer expectNodes;
+  private int expectNodes;
   private int takeoverDelayMillis = DEFAULT_TAKEOVER_DELAY_MILLIS;
   private int voters = DEFAULT_VOTERS;
   private int replaceMillis = DEFAULT_REPLACE_MILLIS;
@@ -135,7 +134,7 @@ public final class GossipClusterOptions {
   public JsonObject toJson() {
     JsonObject json = new JsonObject();
     GossipClusterOptionsConverter.toJson(this, json);
-    if (expectNodes == null) {
+    if (expectNodes == 0) {
       json.remove("expectNodes");
     }
     return json;
@@ -348,9 +347,9 @@ public final class GossipClusterOptions {
     return this;
   }
 
-  /** Returns 1 if the option is unset, which is possible only without Raft. */
+  /** Returns 0 if the option is unset, which is possible only without Raft. */
   public int getExpectNodes() {
-    return Objects.requireNonNullElse(expectNodes, 1);
+    return expectNodes;
   }
 
   /**

@@ -55,7 +55,7 @@ public final class DataOptions {
     if (EngineVersion.remedy() != null) {
       throw new IllegalStateException("Cannot use sharedData: " + EngineVersion.remedy());
     }
-    if (!options.toJson().containsKey("expectNodes")) {
+    if (options.getExpectNodes() == 0) {
       throw OptionRule.broken(
           "expectNodes", "be the smallest usual number of replicas if sharedData is set", "unset");
     }
@@ -90,6 +90,11 @@ public final class DataOptions {
     return new GossipClusterOptions(json).setGossip(options.getGossip());
   }
 
+  /** A node without Raft need not set the option, and then expects only itself. */
+  static int expectNodes(GossipClusterOptions options) {
+    return Math.max(1, options.getExpectNodes());
+  }
+
   /**
    * Returns Raft's settings. A node without Raft is a client, so that the others do not count it
    * towards {@code expectNodes}.
@@ -112,7 +117,7 @@ public final class DataOptions {
             options.getMaxQueuedCalls(),
             options.getMaxQueuedBytes() == 0 ? heap / 4 : options.getMaxQueuedBytes());
     return new Settings(
-        options.getExpectNodes(),
+        expectNodes(options),
         options.getVoters(),
         options.getReplaceMillis(),
         restartMillis == 0 ? Long.MAX_VALUE : restartMillis,
