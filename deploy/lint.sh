@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Checks the format of Java sources and runs javac -Xlint -Werror and Error Prone on them, on src/main
-# also NullAway. This also compiles src/bench and src/fuzz, which the build leaves out.
-# Checks shell scripts with ShellCheck and the dashboard with lint-js.sh.
+# and src/bench/core also NullAway. This also compiles src/bench/java and src/fuzz, which the build
+# leaves out. Checks shell scripts with ShellCheck and the dashboard with lint-js.sh.
 # Files listed in lint-older.txt are skipped. Compiles the project if needed.
 # usage: deploy/lint.sh [--java | FILE.java ...]
 #   --java: runs only the compiler's checks, without src/build/lint-sources.sh
@@ -64,13 +64,13 @@ if [ $# -gt 0 ]; then
   main=() tests=() tools=()
   for file in "$@"; do
     case $file in
-      *src/main/*) main+=("$file") ;;
+      *src/main/* | *src/bench/core/*) main+=("$file") ;;
       *src/bench/* | *src/fuzz/*) tools+=("$file") ;;
       *) tests+=("$file") ;;
     esac
   done
 else
-  mapfile -t main < <(newer src/main/java)
+  mapfile -t main < <(newer src/main/java && newer src/bench/core)
   mapfile -t tests < <(newer src/test/java)
   mapfile -t tools < <(newer src/bench/java && newer src/fuzz/java)
 fi
@@ -85,7 +85,7 @@ for name in bench fuzz; do
   tool "$name" ${tools[@]+"${tools[@]}"} || wrong=1
 done
 if [ $# = 0 ]; then # Nothing else in CI compiles the older benchmarks.
-  grep '^src/bench/' deploy/lint-older.txt | xargs -r javac "${jvm[@]}" -d "$out/bench" --release 25 -proc:none \
+  grep '^src/bench/java/' deploy/lint-older.txt | xargs -r javac "${jvm[@]}" -d "$out/bench" --release 25 -proc:none \
     -cp "target/classes:target/test-classes:$(src/build/classpath.sh src/bench/pom.xml)" || wrong=1
 fi
 wait "$tests_pid" || wrong=1

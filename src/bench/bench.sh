@@ -4,18 +4,21 @@
 #        src/bench/bench.sh show BENCHMARK          print the saved results
 #        src/bench/bench.sh publish BENCHMARK...    write them into the Benchmarks page
 #        src/bench/bench.sh classpath DIRECTORY     build into DIRECTORY, and print the class path
+#        src/bench/bench.sh bench SCENARIO          measure one scenario, and print the results
+#        src/bench/bench.sh steps                   simulate the effect of each failure detection extension
+#        src/bench/bench.sh experiment NAME         repeat the experiments of a paper in the simulator
 # Benchmarks with options, which BENCHMARK --help lists:
 #   members calls requests one-loop agent start data-start cluster unclustered durable overhead network routing keyed scale
 # Benchmarks that run tests, without options:
 #   zones platforms partition faults silent
-# If BENCH_CLASSPATH holds the output of "classpath", the benchmarks with options use that build.
+# If BENCH_CLASSPATH holds the output of "classpath", all commands but the tests use that build.
 set -euo pipefail
 root=$(realpath "$(dirname "$0")/../..")
 bin=${JAVA_HOME:+$JAVA_HOME/bin/}
 main=io.gossip.bench.Benchmarks
 
 usage() {
-  sed -n '2,11s/^# //p' "$0" >&2
+  sed -n '2,14s/^# //p' "$0" >&2
   exit 2
 }
 
@@ -131,6 +134,15 @@ case $benchmark in
   zones | platforms | partition | faults | silent)
     [ $# = 1 ] || usage
     measured=$(cd "$root" && commit)
+    ;;
+  bench | steps | experiment)
+    directory=$(mktemp -d)
+    trap 'rm -rf "$directory"' EXIT
+    cd "$root"
+    build "$directory"
+    cd "$OLDPWD" # The options can name files.
+    "${bin}java" --enable-native-access=ALL-UNNAMED -cp "$classpath" io.gossip.cli.BenchMain "$@"
+    exit
     ;;
   classpath)
     [ $# = 2 ] || usage

@@ -103,6 +103,10 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
+          <compileSourceRoots>
+            <root>${project.basedir}/core</root>
+            <root>${project.basedir}/java</root>
+          </compileSourceRoots>
           <annotationProcessorPaths>
             <path>
               <groupId>org.openjdk.jmh</groupId>

@@ -5,7 +5,7 @@
 //	ID start NAME [SEED] | ID update NAME TEXT | ID broadcast NAME HEX | ID sent NAME | ID heap
 //
 // It answers with "done ID RESULT" or "failed ID REASON", and reports what members see as
-// "NAME sees WHAT...". With --name and --join, it runs one member, like "gossip bench child".
+// "NAME sees WHAT...". With --name and --join, it runs one member, like "bench.sh bench child".
 package main
 
 import (

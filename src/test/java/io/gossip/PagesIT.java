@@ -39,7 +39,6 @@ class PagesIT {
   private record Elsewhere(String page, String start, String why) {}
 
   private static final String NEWCOMER = "src/build/newcomer.sh runs it, from an empty repository";
-  private static final String LONG = "takes minutes: BenchScenariosTest runs it with few peers";
   private static final String TLS = "needs certificates: AgentTlsTest makes some and does it";
   private static final String KUBERNETES = "needs a control plane: KubernetesIT starts one";
   private static final List<Elsewhere> ELSEWHERE =
@@ -49,7 +48,6 @@ class PagesIT {
           new Elsewhere("start.adoc", "java -cp", NEWCOMER),
           new Elsewhere("README.md", "deploy/test.sh", "runs this test"),
           new Elsewhere("start.adoc", "./mvnw -q install", NEWCOMER),
-          new Elsewhere("measuring.adoc", "java -jar target/gossip.jar bench", LONG),
           new Elsewhere("measuring.adoc", "src/bench/bench.sh", "takes minutes to hours"),
           new Elsewhere("security-tests.adoc", "./mvnw verify", "each of its tests runs by itself"),
           new Elsewhere("simulation.adoc", "./mvnw verify", "ClientIncidentsIT runs by itself"),

@@ -1,6 +1,6 @@
 package io.gossip.bench;
 
-import io.gossip.cli.Main;
+import io.gossip.cli.BenchMain;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -9,7 +9,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Runs {@code gossip bench agent}, which needs the jar as its whole class path. */
+/** Runs {@code bench agent}, and saves its results as samples. */
 @Command(name = "agent", description = "Compares the footprint of the agent with that of Serf.")
 final class FootprintBench extends Comparison {
   @Option(names = "--settle", description = "Seconds to wait before the idle measurements.")
@@ -42,12 +42,12 @@ final class FootprintBench extends Comparison {
       arguments.add("--baseline=" + jar(BASELINE));
     }
     ProcessBuilder command =
-        new ProcessBuilder(ChildProcess.java(List.of(), jar("jar"), Main.class, arguments))
+        new ProcessBuilder(ChildProcess.java(List.of(), BenchMain.class, arguments))
             .redirectError(ProcessBuilder.Redirect.INHERIT);
     StringBuilder output = new StringBuilder();
     int status = ChildProcess.run(command, ChildProcess.UNLIMITED, output::append);
     if (status != 0) {
-      throw new IOException("gossip bench agent exited with status " + status);
+      throw new IOException("bench agent exited with status " + status);
     }
     for (Map.Entry<String, Object> field : new JsonObject(output.toString())) {
       String[] systemAndName = field.getKey().split("_", 2);

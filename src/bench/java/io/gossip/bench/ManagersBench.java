@@ -14,9 +14,7 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * The comparisons of cluster managers, each of which is one plan of {@code gossip bench cluster}.
- */
+/** The comparisons of cluster managers, each of which is one plan of {@code bench cluster}. */
 abstract class ManagersBench extends Comparison {
   @Command(
       name = "cluster",
@@ -56,7 +54,7 @@ abstract class ManagersBench extends Comparison {
     }
   }
 
-  @Option(names = "--rows", split = ",", description = "Rows of gossip bench cluster.")
+  @Option(names = "--rows", split = ",", description = "Rows of bench cluster.")
   private Set<Row> rows;
 
   @Option(names = "--rate", description = "Calls per second, or 0 for as fast as calls complete.")

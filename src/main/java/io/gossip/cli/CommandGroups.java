@@ -31,8 +31,7 @@ final class CommandGroups {
           new Task("Share state and send events", "tags", "state", "event", "query"),
           new Task("Manage keys and logins", "keygen", "keys", "password", "token"),
           new Task("Operate maps, locks and counters", "snapshot", "decommission", "recover"),
-          new Task(
-              "Simulate and benchmark", "simulate", "predict", "steps", "experiment", "bench"));
+          new Task("Simulate", "simulate", "predict"));
 
   private CommandGroups() {}
 

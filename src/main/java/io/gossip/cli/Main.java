@@ -7,14 +7,11 @@ import io.gossip.cli.agent.EnvironmentDefaults;
 import io.gossip.cli.agent.Lifetime;
 import io.gossip.cli.agent.LogSetup;
 import io.gossip.cli.agent.WarmUpCommand;
-import io.gossip.cli.bench.BenchCommand;
 import io.gossip.cli.common.WrongUsage;
 import io.gossip.cli.debug.DebugCommand;
 import io.gossip.cli.doctor.DoctorCommand;
-import io.gossip.cli.sim.ExperimentCommand;
 import io.gossip.cli.sim.PredictCommand;
 import io.gossip.cli.sim.SimulateCommand;
-import io.gossip.cli.sim.StepsCommand;
 import io.gossip.cli.top.TopCommand;
 import io.gossip.config.MisnamedVariables;
 import java.io.FileDescriptor;
@@ -28,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -72,11 +70,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       KeygenCommand.class,
       PasswordCommand.class,
       TokenCommand.class,
-      BenchCommand.class,
       SimulateCommand.class,
       PredictCommand.class,
-      StepsCommand.class,
-      ExperimentCommand.class,
       WarmUpCommand.class
     })
 public final class Main implements Runnable {
@@ -87,6 +82,11 @@ public final class Main implements Runnable {
 
   /** Runs one command and ends the JVM: 0 done, 1 it failed, 2 wrong usage. */
   public static void main(String[] args) {
+    runAndExit(args, Main::commandLine);
+  }
+
+  /** Like {@link #main}, with the commands that the function creates for the arguments. */
+  static void runAndExit(String[] args, Function<String[], CommandLine> commands) {
     LogSetup.apply(args.length == 0 ? "" : args[0]);
     // Seeds are looked up afresh each time: the JVM would answer from memory for half a minute.
     Security.setProperty("networkaddress.cache.ttl", "0");
@@ -96,7 +96,7 @@ public final class Main implements Runnable {
     // Netty's first buffer would initialize Flight Recorder, which loads about 100 classes.
     System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
     String[] words = meant(List.of(args)).toArray(new String[0]);
-    System.exit(written(commandLine(words).execute(words)));
+    System.exit(written(commands.apply(words).execute(words)));
   }
 
   /** {@code help agent} is {@code agent --help}. */
@@ -152,10 +152,14 @@ public final class Main implements Runnable {
    */
   static CommandLine commandLine(String... args) {
     Class<?> named = args.length == 0 ? null : command(args[0]);
-    CommandLine line =
+    return configured(
         named == null
             ? CommandGroups.applyTo(new CommandLine(new Main()))
-            : new CommandLine(new Named()).addSubcommand(args[0], named);
+            : new CommandLine(new Named()).addSubcommand(args[0], named));
+  }
+
+  /** Sets the format of help and errors, and the defaults from the environment. */
+  static CommandLine configured(CommandLine line) {
     return line.setHelpFactory(Main::help)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setDefaultValueProvider(new EnvironmentDefaults(System.getenv()))

@@ -1,5 +1,6 @@
 package io.gossip.bench;
 
+import io.gossip.cli.common.ThisProgram;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -20,8 +21,7 @@ final class Setups {
   }
 
   static BenchSetup of(int peers, String dialect, int serfAgents) {
-    List<String> child =
-        List.of(JAR.get(0), JAR.get(1), JAR.get(2), "bench", "child", "--dialect", dialect);
+    List<String> child = ThisProgram.launchBench(List.of(), "bench", "child", "--dialect", dialect);
     // What peers say by themselves soon after their start would be taken for the cost of rest.
     GossipOptions options =
         new GossipOptions()

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(180)
 class BenchCommandsTest {
@@ -21,7 +22,7 @@ class BenchCommandsTest {
   @Test
   void theOptionsReachThePeersAndStandInTheReport() {
     Console done =
-        Console.run(
+        Console.runBench(
             "bench",
             "join",
             "--peers=3",
@@ -63,14 +64,32 @@ class BenchCommandsTest {
         "sim --formed --late 50 --duration 5s | --late requires a --duration of more than 5s, was 5s",
       })
   void whatWouldBeIgnoredOrMeasureNothingIsRefused(String flags, String words) {
-    Console done = Console.run(("bench " + flags).split(" "));
+    Console done = Console.runBench(("bench " + flags).split(" "));
     assertEquals(2, done.exit(), done.toString());
-    assertEquals("gossip bench " + flags.split(" ")[0] + ": " + words, done.err().strip());
+    assertEquals("bench.sh bench " + flags.split(" ")[0] + ": " + words, done.err().strip());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "bench",
+        "bench crash --serf 3",
+        "bench join --set compression=false",
+        "bench join --set gossip.compresion=false",
+        "bench join --peer none",
+        "bench join --peers 2"
+      })
+  void wrongUsageIsOneLineOnStderrAndExitCode2(String line) {
+    Console done = Console.runBench(line.split(" "));
+    assertEquals(2, done.exit(), done.toString());
+    assertEquals("", done.out());
+    assertEquals(1, done.err().lines().count(), done.err());
+    assertTrue(done.err().startsWith("bench.sh bench"), done.err());
   }
 
   @Test
   void aMissingScenarioIsOneThatPeopleMayChoose() {
-    Console done = Console.run("bench");
+    Console done = Console.runBench("bench");
     assertEquals(2, done.exit());
     assertTrue(done.err().contains("[agent, join, ") && !done.err().contains("child"), done.err());
   }
@@ -96,16 +115,16 @@ class BenchCommandsTest {
         history  loop_lag_ms.max  7.5     -    -    -       1
         """
             .strip(),
-        Console.run("bench", "table", cluster.toString(), history.toString())
+        Console.runBench("bench", "table", cluster.toString(), history.toString())
             .out()
             .strip()
             .replace("\r", ""));
     Path sim = folder.resolve("sim.json");
     Files.writeString(
-        sim, Console.run("bench", "sim", "--peers=3", "--duration=1s", "--formed").out());
-    Console simulated = Console.run("bench", "table", sim.toString());
+        sim, Console.runBench("bench", "sim", "--peers=3", "--duration=1s", "--formed").out());
+    Console simulated = Console.runBench("bench", "table", sim.toString());
     assertTrue(simulated.out().contains("peerSecondsPerCpuSecond"), simulated.toString());
-    Console wrong = Console.run("bench", "table", "conf/memberlist-rules.json");
+    Console wrong = Console.runBench("bench", "table", "conf/memberlist-rules.json");
     assertEquals(2, wrong.exit());
     assertTrue(wrong.err().contains("does not contain benchmark results"), wrong.err());
   }
@@ -120,7 +139,7 @@ class BenchCommandsTest {
          "all_dead_ms": {"median": 2, "min": 1, "max": 3, "missed": 0, "values": [1, 2, 3]},
          "first_suspect_ms": {"median": null, "min": null, "max": null, "missed": 1, "values": []}}
         """);
-    Console done = Console.run("bench", "table", file.toString());
+    Console done = Console.runBench("bench", "table", file.toString());
     assertEquals(
         """
         run       field             median  min  max  missed  values
@@ -129,6 +148,7 @@ class BenchCommandsTest {
         """
             .strip(),
         done.out().strip().replace("\r", ""));
-    assertEquals(2, Console.run("bench", "table", folder.resolve("none.json").toString()).exit());
+    assertEquals(
+        2, Console.runBench("bench", "table", folder.resolve("none.json").toString()).exit());
   }
 }

@@ -20,10 +20,8 @@ class CommandGroupsTest {
   }
 
   @Test
-  void everydayCommandsComeFirstAndTheSimulatorAndBenchmarksLast() {
-    assertThat(listedBy("--help"))
-        .startsWith("members")
-        .endsWith("simulate", "predict", "steps", "experiment", "bench");
+  void everydayCommandsComeFirstAndTheSimulatorLast() {
+    assertThat(listedBy("--help")).startsWith("members").endsWith("simulate", "predict");
   }
 
   @Test

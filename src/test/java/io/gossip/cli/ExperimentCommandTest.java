@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Slow
 class ExperimentCommandTest {
   private static Console run(String line) {
-    return Console.run(("experiment " + line).split("\\s+"));
+    return Console.runBench(("experiment " + line).split("\\s+"));
   }
 
   @ParameterizedTest

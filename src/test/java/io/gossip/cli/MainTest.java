@@ -37,13 +37,7 @@ class MainTest {
         "doctor --peer 127.0.0.1:1 --advertise 999.1.1.1",
         "doctor --peer 127.0.0.1:1 --advertise here",
         "doctor --peer 127.0.0.1:1 --advertise ::1::2",
-        "bench",
-        "bench crash --serf 3",
         "agent --encrypt= --nmae x",
-        "bench join --set compression=false",
-        "bench join --set gossip.compresion=false",
-        "bench join --peer none",
-        "bench join --peers 2",
       })
   void wrongUsageIsOneLineOnStderrAndExitCode2(String line) {
     Console done = Console.run(line.isEmpty() ? new String[0] : line.split(" "));
@@ -68,10 +62,10 @@ class MainTest {
 
   @Test
   void descriptionsBreakWhereTheTerminalEndsAndListsHaveTheirFirstSentence() {
-    String all = Console.run("bench", "--help").out();
+    String all = Console.runBench("bench", "--help").out();
     assertTrue(all.contains("memory and idle CPU use with a Serf agent."), all);
     assertFalse(all.contains("Both agents run with storage"), all);
-    String one = Console.run("bench", "agent", "--help").out();
+    String one = Console.runBench("bench", "agent", "--help").out();
     assertTrue(one.contains("with a Serf agent.\n"), one);
     assertTrue(one.contains("Both agents run with storage"), one);
   }
@@ -81,7 +75,7 @@ class MainTest {
     // Whoever looks at the class alone finds them all too.
     Map<String, CommandLine> all = new CommandLine(Main.class).getSubcommands();
     assertEquals(all.keySet(), Main.commandLine().getSubcommands().keySet());
-    assertEquals(34, all.size());
+    assertEquals(31, all.size());
     all.forEach(
         (name, line) -> {
           String said = line.getCommand().getClass().getAnnotation(Command.class).name();

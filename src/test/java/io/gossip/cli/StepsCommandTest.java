@@ -14,7 +14,8 @@ class StepsCommandTest {
   @Test
   @Slow
   void eachStepIsMeasuredOnAndOff() {
-    Console done = Console.run("steps", "--peers", "12", "--runs", "1", "--seed", "-5", "--json");
+    Console done =
+        Console.runBench("steps", "--peers", "12", "--runs", "1", "--seed", "-5", "--json");
     assertEquals(0, done.exit(), done.err());
     JsonObject document = new JsonObject(done.out());
     Map<String, JsonObject> rows = new HashMap<>();
@@ -38,6 +39,6 @@ class StepsCommandTest {
 
   @Test
   void aSizeOutOfRangeIsWrongUsage() {
-    assertEquals(2, Console.run("steps", "--peers", "3").exit());
+    assertEquals(2, Console.runBench("steps", "--peers", "3").exit());
   }
 }

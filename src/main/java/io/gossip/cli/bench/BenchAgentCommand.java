@@ -26,7 +26,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip bench agent}. */
+/** {@code bench.sh bench agent}. */
 @Command(
     name = "agent",
     description = {
@@ -125,7 +125,7 @@ final class BenchAgentCommand implements Callable<Integer> {
       Path serf = AgentBench.serf();
       Map<String, List<String>> programs = new LinkedHashMap<>();
       programs.put(AgentBench.SERF, List.of(serf.toString(), "agent"));
-      Path jar = Path.of(System.getProperty("java.class.path"));
+      Path jar = ThisProgram.jar();
       programs.put(JAR, ThisProgram.launchJar(jar, "agent"));
       progress("creating the agent's CDS archive");
       programs.put(DEPLOYED, deployed(jar, folder.resolve("classes.jsa")));
@@ -159,7 +159,7 @@ final class BenchAgentCommand implements Callable<Integer> {
       throw new CommandFailed(
           "cannot create the CDS archive (java exited with status "
               + status
-              + "); run this benchmark from gossip.jar");
+              + "); run this benchmark with src/bench/bench.sh");
     }
     flags.set(flags.size() - 1, "-XX:SharedArchiveFile=" + archive);
     return ThisProgram.launchFrom(jar.toString(), flags, "agent");
@@ -169,7 +169,7 @@ final class BenchAgentCommand implements Callable<Integer> {
     progress(peers + " peers are joining sequentially in a new JVM " + String.join(" ", flags));
     ProcessBuilder join =
         new ProcessBuilder(
-                ThisProgram.launchWith(
+                ThisProgram.launchBench(
                     flags,
                     "bench",
                     "join",

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code gossip bench child}: the peer that other scenarios kill or stop. */
+/** {@code bench.sh bench child}: the peer that other scenarios kill or stop. */
 @Command(
     name = "child",
     hidden = true,

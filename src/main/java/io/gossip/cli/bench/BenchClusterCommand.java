@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip bench cluster}. */
+/** {@code bench.sh bench cluster}. */
 @Command(
     name = "cluster",
     description = {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip bench}: real sockets on this machine, figures as JSON. */
+/** {@code bench.sh bench}: real sockets on this machine, figures as JSON. */
 @Command(
     name = "bench",
     description =

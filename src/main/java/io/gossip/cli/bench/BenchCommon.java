@@ -40,7 +40,7 @@ final class BenchCommon {
   BenchSetup setup(int serfAgents) {
     PeerKind chosen = kind.kind();
     Numbers.inRange("--peers", peers, 3, MAX_PEERS);
-    List<String> child = new ArrayList<>(ThisProgram.launch("bench", "child"));
+    List<String> child = new ArrayList<>(ThisProgram.launchBench(List.of(), "bench", "child"));
     child.addAll(kind.arguments());
     return new BenchSetup(chosen, peers, serfAgents, child, this::progress);
   }

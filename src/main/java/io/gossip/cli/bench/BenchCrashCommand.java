@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code gossip bench crash}. */
+/** {@code bench.sh bench crash}. */
 @Command(
     name = "crash",
     description = "Measure how long all members take to detect a crashed process.",

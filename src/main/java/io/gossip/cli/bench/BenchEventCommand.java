@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code gossip bench event}. */
+/** {@code bench.sh bench event}. */
 @Command(
     name = "event",
     description = "Measure the propagation time and traffic of a 64-byte broadcast.",

@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip bench history}. */
+/** {@code bench.sh bench history}. */
 @Command(
     name = "history",
     description = "Measure a store and its event loop lag under a high rate of membership changes.",

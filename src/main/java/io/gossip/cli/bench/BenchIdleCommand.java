@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip bench idle}. */
+/** {@code bench.sh bench idle}. */
 @Command(
     name = "idle",
     description = {
@@ -119,7 +119,8 @@ public final class BenchIdleCommand implements Callable<Integer> {
       jvm.addAll(List.of(MEMORY_AND_COUNTERS.split(" ")));
       jvm.addAll(given);
     }
-    try (ChildProcesses children = new ChildProcesses(ThisProgram.launchWith(jvm, "agent"))) {
+    List<String> agent = ThisProgram.launchFrom(ThisProgram.jar().toString(), jvm, "agent");
+    try (ChildProcesses children = new ChildProcesses(agent)) {
       return new AgentsIdleBench(
               agents, or(settle, 60), or(duration, 60), children, folder, common::progress)
           .run()

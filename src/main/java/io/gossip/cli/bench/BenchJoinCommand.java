@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code gossip bench join}. */
+/** {@code bench.sh bench join}. */
 @Command(
     name = "join",
     description = "Measure how long a new cluster takes to converge.",

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code gossip bench pause}. */
+/** {@code bench.sh bench pause}. */
 @Command(
     name = "pause",
     description = "Measure how a cluster reacts to a process paused with SIGSTOP.",

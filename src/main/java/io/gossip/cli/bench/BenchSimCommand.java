@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip bench sim}. */
+/** {@code bench.sh bench sim}. */
 @Command(
     name = "sim",
     description = {

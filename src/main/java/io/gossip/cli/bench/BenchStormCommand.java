@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code gossip bench storm}. */
+/** {@code bench.sh bench storm}. */
 @Command(
     name = "storm",
     description = "Measure recovery after a third of the peers are killed and restarted at once.",

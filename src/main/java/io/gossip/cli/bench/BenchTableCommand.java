@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip bench table}: what scenarios have written, for people. */
+/** {@code bench.sh bench table}: what scenarios have written, for people. */
 @Command(
     name = "table",
     description = "Print saved benchmark results as a table.",

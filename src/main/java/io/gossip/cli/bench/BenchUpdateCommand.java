@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code gossip bench update}. */
+/** {@code bench.sh bench update}. */
 @Command(
     name = "update",
     description = "Measure how long a metadata change takes to reach all members.",

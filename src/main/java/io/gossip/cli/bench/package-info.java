@@ -1,5 +1,5 @@
 /**
- * {@code gossip bench}: benchmarks of vertx-gossip and of comparable systems.
+ * {@code bench.sh bench}: benchmarks of vertx-gossip and of comparable systems.
  *
  * <p>This package is internal and may change in any release.
  */

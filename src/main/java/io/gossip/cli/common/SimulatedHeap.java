@@ -4,7 +4,7 @@ package io.gossip.cli.common;
  * Estimates the heap of a simulation. It grows quadratically, because each peer lists all others.
  */
 public final class SimulatedHeap {
-  /** Measured with {@code gossip bench sim --formed} for 1,000 to 4,000 peers. */
+  /** Measured with {@code bench.sh bench sim --formed} for 1,000 to 4,000 peers. */
   private static final long BYTES_PER_PEER = 35_000;
 
   private static final long BYTES_PER_ENTRY = 90;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip experiment}: a paper's tables, measured again. */
+/** {@code bench.sh experiment}: a paper's tables, measured again. */
 @Command(
     name = "experiment",
     description = {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code gossip steps}: what each step of detection is worth, measured in the simulator. */
+/** {@code bench.sh steps}: what each step of detection is worth, measured in the simulator. */
 @Command(
     name = "steps",
     description =

@@ -1,6 +1,5 @@
 /**
- * {@code gossip simulate}, {@code predict} and {@code experiment}: clusters that run in simulated
- * time.
+ * {@code gossip simulate} and {@code predict}: clusters that run in simulated time.
  *
  * <p>This package is internal and may change in any release.
  */
