@@ -128,10 +128,6 @@ final class BenchClusterCommand implements Callable<Integer> {
       description = "Add the results of each run to those in this file, as soon as the run ends.")
   private @Nullable Path append;
 
-  @SuppressWarnings("UnusedVariable") // accepted, but has no effect
-  @Option(names = "--json", description = "Has no effect; the output is always JSON.")
-  private boolean json;
-
   @Override
   public Integer call() throws Exception {
     Numbers.inRange("--repeat", repeat, 1, 100);

@@ -30,9 +30,6 @@ final class BenchCommon {
       description = "Number of peers, 3 to " + MAX_PEERS + " (default: ${DEFAULT-VALUE}).")
   private int peers;
 
-  @Option(names = "--json", description = "Has no effect; the output is always JSON.")
-  private boolean json;
-
   BenchSetup setup() {
     return setup(0);
   }

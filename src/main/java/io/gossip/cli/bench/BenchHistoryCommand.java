@@ -54,9 +54,6 @@ final class BenchHistoryCommand implements Callable<Integer> {
       description = "Number of changes that the store retains (default: ${DEFAULT-VALUE}).")
   private int keep;
 
-  @Option(names = "--json", description = "Has no effect; the output is always JSON.")
-  private boolean json;
-
   @Override
   public Integer call() throws Exception {
     Numbers.inRange("--rate", rate, 1, 100_000);

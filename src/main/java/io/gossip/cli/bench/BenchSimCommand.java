@@ -70,9 +70,6 @@ final class BenchSimCommand implements Callable<Integer> {
       description = "Random seed (default: ${DEFAULT-VALUE}).")
   private long seed;
 
-  @Option(names = "--json", description = "Has no effect; the output is always JSON.")
-  private boolean json;
-
   @Override
   public Integer call() {
     Numbers.inRange("--peers", peers, 3, MAX_PEERS);
