@@ -61,7 +61,6 @@ open module io.gossip {
   exports io.gossip.remote;
   exports io.gossip.serf;
   exports io.gossip.sim;
-  exports io.gossip.sim.experiment;
   exports io.gossip.state;
   exports io.gossip.storage;
   exports io.gossip.testing;
@@ -69,6 +68,7 @@ open module io.gossip {
   exports io.gossip.wire;
 
   uses io.vertx.core.spi.VertxServiceProvider;
+
   provides io.vertx.core.spi.VertxServiceProvider with
       io.gossip.integration.cluster.GossipServiceProvider;
   provides io.vertx.config.spi.ConfigStoreFactory with
@@ -76,6 +76,7 @@ open module io.gossip {
 
   // The relocated Flyway. A named module ignores service files; JarContentsIT compares the lists.
   uses vertxgossip.shaded.flyway.core.extensibility.Plugin;
+
   provides vertxgossip.shaded.flyway.core.extensibility.Plugin with
       vertxgossip.shaded.flyway.core.internal.database.h2.H2DatabaseType,
       vertxgossip.shaded.flyway.core.internal.database.sqlite.SQLiteDatabaseType,
@@ -102,7 +103,13 @@ open module io.gossip {
       vertxgossip.shaded.flyway.core.internal.proprietaryStubs.PrepareCommandExtensionStub,
       vertxgossip.shaded.flyway.core.internal.proprietaryStubs.RiskMetadataCommandExtensionStub,
       vertxgossip.shaded.flyway.core.internal.proprietaryStubs.PATTokenConfigurationExtensionStub,
-      vertxgossip.shaded.flyway.core.internal.proprietaryStubs.OfflinePermitConfigurationExtensionStub,
+      vertxgossip
+          .shaded
+          .flyway
+          .core
+          .internal
+          .proprietaryStubs
+          .OfflinePermitConfigurationExtensionStub,
       vertxgossip.shaded.flyway.core.internal.proprietaryStubs.CherryPickConfigurationExtensionStub,
       vertxgossip.shaded.flyway.core.internal.proprietaryStubs.CherryPickSupportStub,
       vertxgossip.shaded.flyway.core.internal.proprietaryStubs.DryRunSupportStub,

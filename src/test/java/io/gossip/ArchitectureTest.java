@@ -179,7 +179,7 @@ class ArchitectureTest {
   @Test
   void theLibraryCreatesOnlyPrivateVertxInstances() {
     assertThat(usersOf("\\.Vertx\\.(vertx|clusteredVertx|builder)\\(|VertxBootstrap\\.create"))
-        .filteredOn(user -> !user.startsWith("cli.") && !user.startsWith("bench."))
+        .filteredOn(user -> !user.startsWith("cli."))
         .containsExactly("isolation.PrivateVertx");
   }
 
@@ -190,7 +190,7 @@ class ArchitectureTest {
                 "System\\.(set|clearProperty)|Runtime\\.addShutdownHook|Lookup\\.defineClass",
                 "^java.*\\.setDefault|Security\\.(set|add|insert)",
                 "EventBus\\.(register|codecSelector|\\w+Checker)|Vertx\\.exceptionHandler\\(io"))
-        .filteredOn(user -> !user.startsWith("cli.") && !user.startsWith("bench."))
+        .filteredOn(user -> !user.startsWith("cli."))
         // Both restore the previous value within the same call.
         .containsExactly("bus.internal.TransparentInterceptor", "storage.SqliteLibrary");
   }

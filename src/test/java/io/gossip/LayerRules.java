@@ -55,8 +55,7 @@ abstract class LayerRules {
           integration: vertx client bus member
           integration.cluster: vertx composition config node storage web bus raft singleton keyed calls member
           app: vertx integration.cluster composition config node storage web client bus member
-          bench: vertx app integration.cluster node client bus member
-          cli: vertx bench integration.cluster composition config node storage web health client remote sim bus member
+          cli: vertx integration.cluster composition config node storage web health client remote sim bus member
           """);
 
   /** Each part of a layer may use only those after it. See partOf for TOP and BASE. */
@@ -165,7 +164,7 @@ abstract class LayerRules {
 
   /** Commands receive these types of the core from public methods of node and sim. */
   private static boolean isReturnedByApi(String user, String used) {
-    return (user.matches("cli\\.(agent|bench|sim)\\..*") && used.equals("protocol.ProtocolConfig"))
+    return (user.matches("cli\\.(agent|sim)\\..*") && used.equals("protocol.ProtocolConfig"))
         || (user.equals("cli.sim.SimulatedGroup")
             && used.matches(
                 "peer\\.(Peer|StateCommands|WatchInputs)|protocol\\.Ties|message\\.Announcement"));
