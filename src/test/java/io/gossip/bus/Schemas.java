@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /** Validates messages against the contract's JSON Schemas, for the tests of every room. */
 public final class Schemas {
   private static final Path FOLDER = Path.of("src/main/resources/schema");
+  private static final Path EXPERIMENT = Path.of("src/bench/schema/experiment.json");
   private static final String BASE = "https://gossip.invalid/schema/";
   private static final SchemaRepository REPOSITORY = load();
 
@@ -54,7 +55,7 @@ public final class Schemas {
                 .setBaseUri(BASE)
                 .setDraft(Draft.DRAFT202012)
                 .setOutputFormat(OutputFormat.Basic));
-    files()
+    Stream.concat(files(), Stream.of(EXPERIMENT))
         .forEach(
             file -> repository.dereference(BASE + file.getFileName(), JsonSchema.of(read(file))));
     return repository;
