@@ -61,7 +61,7 @@ class LimitsTest {
     "Subscription state per node,state.Quota,MAX_CLUSTER_BYTES",
     "`vertx.` state keys per node,state.Quota,MAX_CLUSTER_KEYS",
     "Key or channel name,bus.StateRequests,MAX_TEXT_BYTES",
-    "Nesting depth of a value,bus.StateJson,MAX_DEPTH",
+    "Nesting depth of a value,bus.StateRequests,MAX_DEPTH",
     "Request body,bus.internal.HttpRoute,MAX_BODY_BYTES",
     "Request body,bus.internal.HttpRoute,MAX_STATE_BYTES",
     "Live streams,web.WebOptions,DEFAULT_MAX_STREAMS",

@@ -55,10 +55,7 @@ public final class StateJson {
     return new StateVersion(fields.number("generation"), fields.number("counter"));
   }
 
-  /** Levels of arrays and objects that one value may have. */
-  static final int MAX_DEPTH = 100;
-
-  /** Beyond this many a value could not be written inside of an answer any more. */
+  /** Beyond this many levels a value could not be written inside of an answer any more. */
   private static final int MAX_SHOWN_DEPTH = 900;
 
   /**
@@ -66,7 +63,7 @@ public final class StateJson {
    * string.
    */
   public static Object value(Bytes bytes) {
-    if (depth(bytes) > MAX_SHOWN_DEPTH) {
+    if (JsonDepth.of(bytes) > MAX_SHOWN_DEPTH) {
       return bytes.text();
     }
     try {
@@ -74,27 +71,6 @@ public final class StateJson {
     } catch (DecodeException e) {
       return bytes.text();
     }
-  }
-
-  /** How many arrays and objects are open at once in a JSON text. */
-  static int depth(Bytes json) {
-    int depth = 0;
-    int deepest = 0;
-    boolean quoted = false;
-    for (int i = 0; i < json.length(); i++) {
-      int letter = json.at(i);
-      if (quoted) {
-        i += letter == '\\' ? 1 : 0;
-        quoted = letter != '"';
-      } else if (letter == '"') {
-        quoted = true;
-      } else if (letter == '[' || letter == '{') {
-        deepest = Math.max(deepest, ++depth);
-      } else if (letter == ']' || letter == '}') {
-        depth--;
-      }
-    }
-    return deepest;
   }
 
   /** Encodes a JSON value. Size limits apply to the encoded length. */

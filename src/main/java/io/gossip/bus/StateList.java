@@ -45,7 +45,7 @@ public record StateList(Map<String, StateVersion> peers, List<StateEntry> entrie
     return new StateList(peers, entries(fields.array("entries")));
   }
 
-  static List<StateEntry> entries(JsonArray json) {
+  private static List<StateEntry> entries(JsonArray json) {
     List<StateEntry> entries = new ArrayList<>();
     for (Object entry : json) {
       entries.add(StateJson.decode(Fields.object(entry)));

@@ -19,6 +19,9 @@ public final class StateRequests {
   /** Bytes of a key and of a channel's name that are read at all. */
   private static final int MAX_TEXT_BYTES = 255;
 
+  /** The levels of arrays and objects that one value may have. */
+  private static final int MAX_DEPTH = 100;
+
   private static final long MAX_TTL_MILLIS = 366 * 24 * 3_600_000L;
 
   private StateRequests() {}
@@ -126,10 +129,9 @@ public final class StateRequests {
     } catch (EncodeException e) {
       throw Fields.bad("value must be valid JSON: " + e.getMessage());
     }
-    int depth = StateJson.depth(value);
-    if (depth > StateJson.MAX_DEPTH) {
-      throw Fields.bad(
-          "value must be nested at most " + StateJson.MAX_DEPTH + " levels deep, was " + depth);
+    int depth = JsonDepth.of(value);
+    if (depth > MAX_DEPTH) {
+      throw Fields.bad("value must be nested at most " + MAX_DEPTH + " levels deep, was " + depth);
     }
     return value;
   }

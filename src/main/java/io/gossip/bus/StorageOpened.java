@@ -57,7 +57,12 @@ public record StorageOpened(
         fields.text("name"),
         fields.number("incarnation"),
         MemberJson.decode(fields.array("peers")),
-        fields.has("state") ? StateList.entries(fields.array("state")) : List.of(),
+        fields.has("state")
+            ? fields.array("state").stream()
+                .map(entry -> Fields.object(entry))
+                .map(StateJson::decode)
+                .toList()
+            : List.of(),
         fields.has("problem") ? fields.text("problem") : "",
         fields.has("signingKey") ? fields.text("signingKey") : "");
   }

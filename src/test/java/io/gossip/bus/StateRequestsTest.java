@@ -45,11 +45,11 @@ class StateRequestsTest {
   @Test
   void aValueThatIsNestedTooDeeplyIsRefusedAndShownAsText() {
     JsonObject body = new JsonObject().put("key", "k").put("value", nested(100));
-    assertEquals(100, StateJson.depth(StateRequests.set(body).value()));
+    assertEquals(100, JsonDepth.of(StateRequests.set(body).value()));
     ReplyException refusal =
         assertThrows(ReplyException.class, () -> StateRequests.set(body.put("value", nested(101))));
     assertEquals("value must be nested at most 100 levels deep, was 101", refusal.getMessage());
-    assertEquals(1, StateJson.depth(Bytes.ofText("[\"[[\\\"[\"]")));
+    assertEquals(1, JsonDepth.of(Bytes.ofText("[\"[[\\\"[\"]")));
 
     String deep = "[".repeat(999) + "]".repeat(999);
     StateEntry ofAnother =

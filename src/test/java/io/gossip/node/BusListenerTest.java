@@ -44,7 +44,7 @@ class BusListenerTest {
           event -> {},
           UserState.NONE,
           new MonotonicClock(() -> 7_000, nanos::get),
-          new GossipVerticle.SocketAndTimer(vertx));
+          LoopbackPeers.socketAndTimer(vertx));
   private final BusListener listener =
       new BusListener(
           bus,
