@@ -1,6 +1,6 @@
 package io.gossip;
 
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;

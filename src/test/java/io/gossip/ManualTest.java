@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Addresses;
+import io.gossip.bus.internal.Addresses;
 import io.gossip.wire.WireLimits;
 import java.io.IOException;
 import java.lang.reflect.Field;

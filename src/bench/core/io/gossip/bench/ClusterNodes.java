@@ -1,7 +1,7 @@
 package io.gossip.bench;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.isolation.JsonFormat;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,8 +1,8 @@
 package io.gossip.bench;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.MemberJson;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.member.Dialect;
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;

@@ -1,7 +1,7 @@
 package io.gossip.app;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.assembly.LocalMember;
+import io.gossip.bus.internal.Addresses;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.integration.cluster.config.OptionSource;

@@ -1,10 +1,10 @@
 package io.gossip.app;
 
-import io.gossip.bus.internal.Contexts;
 import io.gossip.client.GossipClient;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.isolation.Contexts;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.DashboardRole;

@@ -1,7 +1,7 @@
 package io.gossip.app;
 
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.MemberData;
+import io.gossip.assembly.MemberData;
+import io.gossip.isolation.Contexts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;

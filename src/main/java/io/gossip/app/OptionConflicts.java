@@ -1,6 +1,6 @@
 package io.gossip.app;
 
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.OptionRule;
 import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;

@@ -1,7 +1,7 @@
 package io.gossip.app;
 
-import io.gossip.bus.internal.Contexts;
 import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.isolation.Contexts;
 import io.gossip.web.GossipDashboard;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

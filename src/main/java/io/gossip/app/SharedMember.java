@@ -1,12 +1,12 @@
 package io.gossip.app;
 
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.assembly.LocalMember;
 import io.gossip.composition.Composition;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.integration.cluster.data.DataVerticle;
-import io.gossip.member.SomeNames;
+import io.gossip.isolation.Contexts;
+import io.gossip.member.internal.SomeNames;
 import io.gossip.node.GossipVerticle;
 import io.gossip.web.GossipDashboard;
 import io.vertx.core.Context;

@@ -1,10 +1,10 @@
 package io.gossip.app;
 
-import io.gossip.bus.internal.Contexts;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.config.ClusterVariables;
 import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.isolation.Contexts;
 import io.gossip.isolation.Workers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

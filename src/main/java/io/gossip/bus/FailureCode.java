@@ -1,7 +1,7 @@
 package io.gossip.bus;
 
-import io.gossip.member.LimitExceeded;
-import io.gossip.member.UnknownMember;
+import io.gossip.member.internal.LimitExceeded;
+import io.gossip.member.internal.UnknownMember;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 

@@ -1,5 +1,6 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.Fields;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

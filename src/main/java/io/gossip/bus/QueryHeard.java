@@ -1,5 +1,6 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.Fields;
 import io.gossip.member.Bytes;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.Fields;
 import io.gossip.member.StateEntry;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;

@@ -1,5 +1,7 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.Fields;
+import io.gossip.bus.internal.JsonDepth;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;

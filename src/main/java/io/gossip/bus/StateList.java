@@ -1,5 +1,7 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.Fields;
+import io.gossip.bus.internal.StateListRequest;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
 import io.vertx.core.json.JsonArray;

@@ -1,5 +1,7 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.EvidenceJson;
+import io.gossip.bus.internal.Fields;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.member.Evidence;

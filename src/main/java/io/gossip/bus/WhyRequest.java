@@ -1,5 +1,7 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.Fields;
+import io.gossip.bus.internal.Requests;
 import io.gossip.member.Member;
 import io.vertx.core.json.JsonObject;
 import java.util.OptionalLong;

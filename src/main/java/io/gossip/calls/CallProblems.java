@@ -1,7 +1,7 @@
 package io.gossip.calls;
 
 import io.gossip.calls.CallSeries.Failing;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

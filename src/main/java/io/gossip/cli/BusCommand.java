@@ -4,7 +4,7 @@ import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.TextRows;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.concurrent.Callable;

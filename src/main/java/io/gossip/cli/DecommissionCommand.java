@@ -1,6 +1,6 @@
 package io.gossip.cli;
 
-import io.gossip.bus.DecommissionRequest;
+import io.gossip.bus.internal.DecommissionRequest;
 import io.gossip.bus.internal.HttpRoute;
 import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;

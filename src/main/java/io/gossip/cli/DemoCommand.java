@@ -1,7 +1,6 @@
 package io.gossip.cli;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.internal.Loopback;
+import io.gossip.bus.internal.Addresses;
 import io.gossip.cli.agent.Lifetime;
 import io.gossip.cli.agent.StartFailure;
 import io.gossip.cli.common.CommandFailed;
@@ -14,6 +13,7 @@ import io.gossip.cli.common.WrongUsage;
 import io.gossip.cli.demo.DemoCluster;
 import io.gossip.cli.demo.DemoPage;
 import io.gossip.cli.sim.SimulatedGroup;
+import io.gossip.config.input.Loopback;
 import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
 import io.gossip.web.WebVerticle;

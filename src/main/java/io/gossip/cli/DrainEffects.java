@@ -2,7 +2,7 @@ package io.gossip.cli;
 
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.CommandFailed;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;

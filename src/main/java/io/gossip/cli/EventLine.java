@@ -3,7 +3,7 @@ package io.gossip.cli;
 import io.gossip.cli.common.MemberTable;
 import io.gossip.cli.common.Payload;
 import io.gossip.isolation.JsonFormat;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 

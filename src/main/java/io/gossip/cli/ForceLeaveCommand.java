@@ -3,7 +3,7 @@ package io.gossip.cli;
 import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -5,7 +5,7 @@ import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.MemberTable;
 import io.gossip.cli.common.TextRows;
 import io.gossip.isolation.JsonFormat;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Clock;

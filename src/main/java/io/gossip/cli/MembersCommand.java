@@ -1,6 +1,6 @@
 package io.gossip.cli;
 
-import io.gossip.bus.MemberJson;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.DurationText;

@@ -6,7 +6,7 @@ import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.EventFeed;
 import io.gossip.cli.common.WrongUsage;
 import io.gossip.isolation.JsonFormat;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package io.gossip.cli;
 
-import io.gossip.bus.TextFile;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.Payload;
 import io.gossip.cli.common.Tty;
 import io.gossip.cli.common.WrongUsage;
 import io.gossip.config.SettingText;
-import io.gossip.member.Printable;
+import io.gossip.config.input.TextFile;
+import io.gossip.member.internal.Printable;
 import io.gossip.web.PasswordHash;
 import io.gossip.web.Passwords;
 import io.vertx.core.json.JsonObject;

@@ -7,7 +7,7 @@ import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.DurationText;
 import io.gossip.cli.common.Payload;
 import io.gossip.cli.common.WrongUsage;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.gossip.cli;
 
-import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.internal.Operation;
+import io.gossip.bus.internal.RecoverRequest;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -3,7 +3,7 @@ package io.gossip.cli;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.Numbers;
 import io.gossip.cli.common.TextRows;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;

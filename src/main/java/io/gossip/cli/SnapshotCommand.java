@@ -1,17 +1,17 @@
 package io.gossip.cli;
 
-import io.gossip.bus.SnapshotRequest;
-import io.gossip.bus.TextFile;
 import io.gossip.bus.internal.Operation;
+import io.gossip.bus.internal.SnapshotRequest;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.TextRows;
 import io.gossip.config.SettingText;
+import io.gossip.config.input.TextFile;
 import io.gossip.integration.cluster.SnapshotFile;
 import io.gossip.integration.cluster.replicated.DataDirectory;
 import io.gossip.integration.cluster.replicated.DirectoryExport;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

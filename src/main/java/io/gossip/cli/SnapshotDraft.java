@@ -1,6 +1,6 @@
 package io.gossip.cli;
 
-import io.gossip.bus.TextFile;
+import io.gossip.config.input.TextFile;
 import io.gossip.integration.cluster.SnapshotFile;
 import io.vertx.core.json.JsonObject;
 import java.io.Closeable;

@@ -1,12 +1,12 @@
 package io.gossip.cli;
 
-import io.gossip.bus.JsonText;
 import io.gossip.bus.internal.Operation;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.DurationText;
+import io.gossip.config.input.JsonText;
 import io.gossip.isolation.JsonFormat;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.gossip.cli;
 
-import io.gossip.bus.TextFile;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.TextRows;
 import io.gossip.cli.common.WrongUsage;
 import io.gossip.config.SettingText;
-import io.gossip.member.Printable;
+import io.gossip.config.input.TextFile;
+import io.gossip.member.internal.Printable;
 import io.gossip.web.ApiToken;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

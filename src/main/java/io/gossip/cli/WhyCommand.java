@@ -4,7 +4,7 @@ import io.gossip.bus.OthersAnswer;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.MomentText;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;

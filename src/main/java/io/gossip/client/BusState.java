@@ -2,14 +2,14 @@ package io.gossip.client;
 
 import static io.gossip.client.BusGossipClient.given;
 
-import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.StateJson;
 import io.gossip.bus.StateList;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.crdt.ValueType;
-import io.gossip.member.SomeNames;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.SomeNames;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.json.JsonObject;

@@ -1,13 +1,13 @@
 package io.gossip.client;
 
-import io.gossip.bus.Addresses;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.KeysAnswer;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.QueryRequest;
-import io.gossip.bus.RequestHandlers;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.RequestHandlers;
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -1,8 +1,8 @@
 package io.gossip.client;
 
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.MemberJson;
-import io.gossip.bus.internal.Contexts;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.MemberJson;
+import io.gossip.isolation.Contexts;
 import io.gossip.member.MemberEvent;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package io.gossip.client;
 
 import io.gossip.bus.StateList;
-import io.gossip.bus.internal.Contexts;
+import io.gossip.isolation.Contexts;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.StateEntry;

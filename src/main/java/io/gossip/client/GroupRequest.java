@@ -1,9 +1,9 @@
 package io.gossip.client;
 
-import io.gossip.bus.DirectRequest;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
-import io.gossip.bus.internal.Contexts;
+import io.gossip.bus.internal.DirectRequest;
+import io.gossip.isolation.Contexts;
 import io.gossip.member.Member;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;

@@ -1,13 +1,13 @@
 package io.gossip.client;
 
+import io.gossip.assembly.Monitoring;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.QueryHeard;
-import io.gossip.bus.internal.Monitoring;
 import io.gossip.calls.CallKind;
 import io.gossip.calls.CallSeries;
 import io.gossip.calls.Cause;
 import io.gossip.member.Bytes;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;

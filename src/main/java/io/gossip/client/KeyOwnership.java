@@ -1,12 +1,12 @@
 package io.gossip.client;
 
-import io.gossip.bus.DirectRequest;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.QueryAnswers;
+import io.gossip.bus.internal.DirectRequest;
 import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;

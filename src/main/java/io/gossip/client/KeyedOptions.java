@@ -1,6 +1,6 @@
 package io.gossip.client;
 
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.OptionRule;
 import io.gossip.keyed.Settings;
 import org.jspecify.annotations.NullMarked;
 

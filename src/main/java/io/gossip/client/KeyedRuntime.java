@@ -1,18 +1,18 @@
 package io.gossip.client;
 
+import io.gossip.assembly.ContextScheduler;
+import io.gossip.assembly.KeyedStats;
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.LocalServices;
+import io.gossip.assembly.LocalServices.Keyed;
+import io.gossip.assembly.MemberCalls;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.NotDeliveredException;
-import io.gossip.bus.internal.ContextScheduler;
-import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.KeyedRosters;
-import io.gossip.bus.internal.KeyedStats;
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.LocalServices;
-import io.gossip.bus.internal.LocalServices.Keyed;
-import io.gossip.bus.internal.MemberCalls;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.calls.CallRecorder;
+import io.gossip.isolation.Contexts;
 import io.gossip.keyed.Announcement;
 import io.gossip.keyed.Departure;
 import io.gossip.keyed.Failure;

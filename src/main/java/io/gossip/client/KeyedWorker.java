@@ -1,13 +1,13 @@
 package io.gossip.client;
 
+import io.gossip.assembly.ContextScheduler;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.internal.ContextScheduler;
 import io.gossip.bus.internal.KeyedBodies;
 import io.gossip.keyed.Ending;
 import io.gossip.keyed.Result;
 import io.gossip.keyed.Task;
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
+import io.gossip.member.internal.LimitExceeded;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,7 +1,7 @@
 package io.gossip.client;
 
-import io.gossip.bus.internal.Contexts;
-import io.gossip.member.Printable;
+import io.gossip.isolation.Contexts;
+import io.gossip.member.internal.Printable;
 import io.gossip.singleton.Election;
 import io.gossip.singleton.Grant;
 import io.vertx.core.Context;

@@ -1,9 +1,9 @@
 package io.gossip.client;
 
-import io.gossip.bus.DirectRequest;
+import io.gossip.assembly.ContextScheduler;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
-import io.gossip.bus.internal.ContextScheduler;
+import io.gossip.bus.internal.DirectRequest;
 import io.gossip.keyed.FailureBatcher;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;

@@ -1,6 +1,6 @@
 package io.gossip.client;
 
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.OptionRule;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,12 +1,12 @@
 package io.gossip.client;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.DirectRequest;
+import io.gossip.assembly.LocalMember;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryAnswers.Response;
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.DirectRequest;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.isolation.Contexts;
 import io.gossip.member.Bytes;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

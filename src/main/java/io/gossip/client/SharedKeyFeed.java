@@ -1,6 +1,6 @@
 package io.gossip.client;
 
-import io.gossip.bus.internal.Contexts;
+import io.gossip.isolation.Contexts;
 import io.gossip.member.MemberEvent;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

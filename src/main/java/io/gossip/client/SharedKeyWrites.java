@@ -1,8 +1,8 @@
 package io.gossip.client;
 
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.Monitoring;
+import io.gossip.isolation.Contexts;
 import io.gossip.keyed.Arrival;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,10 +1,10 @@
 package io.gossip.client;
 
-import io.gossip.bus.internal.BusRequests;
-import io.gossip.bus.internal.BusRequests.Cluster;
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.Drain;
-import io.gossip.member.Printable;
+import io.gossip.assembly.BusRequests;
+import io.gossip.assembly.BusRequests.Cluster;
+import io.gossip.assembly.Drain;
+import io.gossip.isolation.Contexts;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.HashSet;

@@ -1,20 +1,20 @@
 package io.gossip.client;
 
-import io.gossip.bus.Addresses;
+import io.gossip.assembly.ContextScheduler;
+import io.gossip.assembly.LocalMember;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LeadRequest;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.StateJson;
-import io.gossip.bus.internal.ContextScheduler;
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LeadRequest;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.calls.CallRecorder;
+import io.gossip.isolation.Contexts;
 import io.gossip.keyed.SeedSearch;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
-import io.gossip.member.Printable;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.Printable;
 import io.gossip.singleton.Answer;
 import io.gossip.singleton.Encoding;
 import io.gossip.singleton.Host;

@@ -1,7 +1,7 @@
 package io.gossip.client;
 
-import io.gossip.bus.internal.BusRequests;
-import io.gossip.bus.internal.Contexts;
+import io.gossip.assembly.BusRequests;
+import io.gossip.isolation.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;

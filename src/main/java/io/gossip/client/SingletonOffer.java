@@ -1,13 +1,13 @@
 package io.gossip.client;
 
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.LocalServices;
+import io.gossip.assembly.Shutdown;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.OptionRule;
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.LocalServices;
-import io.gossip.bus.internal.Shutdown;
+import io.gossip.config.input.OptionRule;
+import io.gossip.isolation.Contexts;
 import io.gossip.keyed.SharedDataRemedy;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.gossip.singleton.Candidate;
 import io.gossip.singleton.Election;
 import io.gossip.singleton.Marker;

@@ -1,7 +1,7 @@
 package io.gossip.client;
 
-import io.gossip.bus.internal.BusRequests;
-import io.gossip.bus.internal.Contexts;
+import io.gossip.assembly.BusRequests;
+import io.gossip.isolation.Contexts;
 import io.gossip.singleton.Candidate;
 import io.gossip.singleton.Grant;
 import io.gossip.singleton.Marker;

@@ -1,6 +1,6 @@
 package io.gossip.composition;
 
-import io.gossip.bus.internal.Contexts;
+import io.gossip.isolation.Contexts;
 import io.gossip.node.GossipVerticle;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;

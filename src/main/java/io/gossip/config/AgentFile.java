@@ -1,8 +1,8 @@
 package io.gossip.config;
 
-import io.gossip.bus.ConfigReader;
-import io.gossip.bus.DidYouMean;
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.ConfigReader;
+import io.gossip.config.input.DidYouMean;
+import io.gossip.config.input.OptionRule;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;

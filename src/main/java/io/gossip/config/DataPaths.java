@@ -1,7 +1,7 @@
 package io.gossip.config;
 
-import io.gossip.bus.OptionRule;
-import io.gossip.member.Printable;
+import io.gossip.config.input.OptionRule;
+import io.gossip.member.internal.Printable;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.gossip.config;
 
-import io.gossip.bus.ConfigReader;
-import io.gossip.bus.OptionRule;
 import io.gossip.config.Placeholders.Use;
-import io.gossip.member.Printable;
+import io.gossip.config.input.ConfigReader;
+import io.gossip.config.input.OptionRule;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

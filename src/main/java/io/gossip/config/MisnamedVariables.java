@@ -1,7 +1,7 @@
 package io.gossip.config;
 
 import io.gossip.isolation.UserJson;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gossip.config;
 
-import io.gossip.bus.ConfigReader;
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.ConfigReader;
+import io.gossip.config.input.OptionRule;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;

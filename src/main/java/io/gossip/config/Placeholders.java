@@ -1,6 +1,6 @@
 package io.gossip.config;
 
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.OptionRule;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;

@@ -1,10 +1,10 @@
 package io.gossip.config;
 
-import io.gossip.bus.ConfigReader;
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.ConfigReader;
+import io.gossip.config.input.OptionRule;
 import io.gossip.member.HostAndPort;
-import io.gossip.member.Printable;
-import io.gossip.member.SomeNames;
+import io.gossip.member.internal.Printable;
+import io.gossip.member.internal.SomeNames;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;

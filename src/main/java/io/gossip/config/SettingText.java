@@ -1,6 +1,6 @@
 package io.gossip.config;
 
-import io.gossip.bus.JsonText;
+import io.gossip.config.input.JsonText;
 import io.gossip.member.HostAndPort;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

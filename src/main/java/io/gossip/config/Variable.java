@@ -1,7 +1,7 @@
 package io.gossip.config;
 
-import io.gossip.bus.JsonText;
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.JsonText;
+import io.gossip.config.input.OptionRule;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;

@@ -1,7 +1,7 @@
 package io.gossip.health;
 
 import io.gossip.bus.internal.DataProblems;
-import io.gossip.member.PeerProblems;
+import io.gossip.member.internal.PeerProblems;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

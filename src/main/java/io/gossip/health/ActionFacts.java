@@ -2,7 +2,7 @@ package io.gossip.health;
 
 import static java.util.Map.entry;
 
-import io.gossip.bus.AuditEntry;
+import io.gossip.bus.internal.AuditEntry;
 import io.gossip.health.Step.Kind;
 import java.util.Map;
 import java.util.Set;

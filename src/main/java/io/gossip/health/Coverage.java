@@ -1,10 +1,10 @@
 package io.gossip.health;
 
-import io.gossip.bus.Film;
-import io.gossip.bus.MemberJson;
-import io.gossip.bus.internal.BeforeFilm;
-import io.gossip.bus.internal.BeforeFilm.Extent;
-import io.gossip.bus.internal.HistoryStart;
+import io.gossip.bus.internal.Film;
+import io.gossip.bus.internal.MemberJson;
+import io.gossip.health.history.BeforeFilm;
+import io.gossip.health.history.BeforeFilm.Extent;
+import io.gossip.health.history.HistoryStart;
 import io.gossip.member.MemberEvent;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

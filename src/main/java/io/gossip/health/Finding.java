@@ -1,8 +1,8 @@
 package io.gossip.health;
 
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
-import io.gossip.member.SomeNames;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
+import io.gossip.member.internal.SomeNames;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gossip.health;
 
-import io.gossip.bus.HistoryNote;
-import io.gossip.member.PeerProblems;
+import io.gossip.health.history.HistoryNote;
+import io.gossip.member.internal.PeerProblems;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

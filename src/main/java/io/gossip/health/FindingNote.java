@@ -1,6 +1,6 @@
 package io.gossip.health;
 
-import io.gossip.bus.HistoryNote;
+import io.gossip.health.history.HistoryNote;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,14 +1,14 @@
 package io.gossip.health;
 
-import io.gossip.bus.ConditionJson;
-import io.gossip.bus.Disagreement;
-import io.gossip.bus.Film;
-import io.gossip.bus.HistoryNote;
-import io.gossip.member.Condition;
+import io.gossip.bus.internal.ConditionJson;
+import io.gossip.bus.internal.Disagreement;
+import io.gossip.bus.internal.Film;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.member.internal.Condition;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

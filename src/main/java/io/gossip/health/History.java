@@ -1,12 +1,12 @@
 package io.gossip.health;
 
-import io.gossip.bus.AuditEntry;
-import io.gossip.bus.Disagreement;
-import io.gossip.bus.Film;
-import io.gossip.bus.HistoryNote;
 import io.gossip.bus.Recovery;
-import io.gossip.bus.internal.BeforeFilm;
+import io.gossip.bus.internal.AuditEntry;
+import io.gossip.bus.internal.Disagreement;
+import io.gossip.bus.internal.Film;
 import io.gossip.health.Step.Kind;
+import io.gossip.health.history.BeforeFilm;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
 import io.vertx.core.json.JsonArray;

@@ -2,7 +2,7 @@ package io.gossip.health;
 
 import static io.gossip.health.PeerFindings.object;
 
-import io.gossip.member.SomeNames;
+import io.gossip.member.internal.SomeNames;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,12 +1,12 @@
 package io.gossip.health;
 
-import io.gossip.bus.Film;
+import io.gossip.bus.internal.Film;
 import io.gossip.health.Step.Kind;
-import io.gossip.member.EventReasons;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.member.internal.EventReasons;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package io.gossip.health;
 
-import io.gossip.bus.ConditionJson;
-import io.gossip.member.Condition;
+import io.gossip.bus.internal.ConditionJson;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
+import io.gossip.member.internal.Condition;
 import io.vertx.core.json.JsonArray;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.gossip.health;
 
-import io.gossip.bus.HistoryNote;
 import io.gossip.bus.internal.PeerStatus;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.member.Member;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

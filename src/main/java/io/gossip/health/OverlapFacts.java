@@ -1,7 +1,7 @@
 package io.gossip.health;
 
-import io.gossip.bus.HistoryNote;
 import io.gossip.health.Step.Kind;
+import io.gossip.health.history.HistoryNote;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,14 +1,14 @@
 package io.gossip.health;
 
-import io.gossip.bus.HistoryNote;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.ProblemJson;
-import io.gossip.member.Condition;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
-import io.gossip.member.SomeNames;
+import io.gossip.member.internal.Condition;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
+import io.gossip.member.internal.SomeNames;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

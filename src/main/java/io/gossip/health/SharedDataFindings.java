@@ -3,12 +3,12 @@ package io.gossip.health;
 import static io.gossip.health.PeerFindings.object;
 import static io.gossip.health.PeerFindings.texts;
 
-import io.gossip.bus.HistoryNote;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.ProblemJson;
-import io.gossip.member.Problem;
+import io.gossip.health.history.HistoryNote;
+import io.gossip.member.internal.Problem;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gossip.health;
 
-import io.gossip.bus.HistoryNote;
 import io.gossip.health.Step.Kind;
+import io.gossip.health.history.HistoryNote;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

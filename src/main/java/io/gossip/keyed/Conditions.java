@@ -1,6 +1,6 @@
 package io.gossip.keyed;
 
-import io.gossip.member.SomeNames;
+import io.gossip.member.internal.SomeNames;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -2,7 +2,7 @@ package io.gossip.keyed;
 
 import io.gossip.keyed.KeyedMessage.Request;
 import io.gossip.keyed.KeyedMessage.Waiting;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 
 /** Decides which requests may wait on this server for their keys, and ends the others. */
 final class Inbox {

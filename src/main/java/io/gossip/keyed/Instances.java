@@ -1,7 +1,7 @@
 package io.gossip.keyed;
 
 import io.gossip.keyed.Timers.Timer;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.gossip.keyed.Timers.Timer;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.gossip.keyed;
 
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.gossip.member;
 
+import io.gossip.member.internal.EventReasons;
+
 /**
  * A change in a peer's view. Events are ordered as that peer observed them.
  *

@@ -1,7 +1,7 @@
 package io.gossip.node;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.node.stats.Faults;
 
 /** Asks the application for its state and tells it of others', without trusting it. */

@@ -1,9 +1,9 @@
 package io.gossip.node;
 
-import io.gossip.bus.ClusterStatus;
-import io.gossip.bus.ConsumersAnswer;
-import io.gossip.bus.JsonEnvelope;
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.ClusterStatus;
+import io.gossip.bus.internal.ConsumersAnswer;
+import io.gossip.bus.internal.JsonEnvelope;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.isolation.Workers;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Context;

@@ -3,9 +3,9 @@ package io.gossip.node;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.DeliveryHolds;
+import io.gossip.assembly.DeliveryHolds;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.isolation.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

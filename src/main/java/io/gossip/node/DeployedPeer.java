@@ -1,17 +1,17 @@
 package io.gossip.node;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.RecoverRequest;
+import io.gossip.assembly.AttachedPeer;
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.MemberCalls;
+import io.gossip.assembly.ModuleCheck;
+import io.gossip.assembly.Shutdown.PeerSteps;
+import io.gossip.assembly.Shutdown.Reason;
 import io.gossip.bus.Recovery;
-import io.gossip.bus.internal.AttachedPeer;
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.MemberCalls;
-import io.gossip.bus.internal.ModuleCheck;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.PeerStatus;
-import io.gossip.bus.internal.Shutdown.PeerSteps;
-import io.gossip.bus.internal.Shutdown.Reason;
+import io.gossip.bus.internal.RecoverRequest;
+import io.gossip.isolation.Contexts;
 import io.gossip.node.process.ProcessWatch;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,9 +1,9 @@
 package io.gossip.node;
 
-import io.gossip.bus.ClusterMessage;
-import io.gossip.bus.DirectRequest;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
+import io.gossip.bus.internal.ClusterMessage;
+import io.gossip.bus.internal.DirectRequest;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.transport.OutboundStreams;

@@ -1,7 +1,7 @@
 package io.gossip.node;
 
-import io.gossip.bus.BuildInfo;
-import io.gossip.bus.VertxNode;
+import io.gossip.assembly.BuildInfo;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.protocol.Hash64;

@@ -1,20 +1,20 @@
 package io.gossip.node;
 
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.MemberCalls;
+import io.gossip.assembly.Monitoring.Scope;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.TagUpdate;
-import io.gossip.bus.WatchesAnswer;
-import io.gossip.bus.internal.AlignedTimers;
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.MemberCalls;
-import io.gossip.bus.internal.Monitoring.Scope;
+import io.gossip.bus.internal.WatchesAnswer;
+import io.gossip.isolation.AlignedTimers;
+import io.gossip.isolation.Contexts;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.Printable;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.Printable;
 import io.gossip.message.Signer;
 import io.gossip.node.stats.MemberReport;
 import io.gossip.node.stats.MonotonicClock;
@@ -439,8 +439,8 @@ public final class GossipNode {
   }
 
   /**
-   * Replaces this peer's tags and returns them. Fails with {@link io.gossip.member.LimitExceeded}
-   * if they are too large.
+   * Replaces this peer's tags and returns them. Fails with {@link
+   * io.gossip.member.internal.LimitExceeded} if they are too large.
    */
   public Future<Map<String, String>> setTags(Map<String, String> tags) {
     return get(peer -> setup.tagsChanged(peer.setTags(tags)));

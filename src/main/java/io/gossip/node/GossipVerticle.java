@@ -1,9 +1,9 @@
 package io.gossip.node;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.MemberJson;
-import io.gossip.bus.internal.Contexts;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.MemberJson;
+import io.gossip.isolation.Contexts;
 import io.gossip.node.stats.MonotonicClock;
 import io.gossip.node.transport.NodeResources;
 import io.vertx.core.Context;

@@ -1,6 +1,6 @@
 package io.gossip.node;
 
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package io.gossip.node;
 
-import io.gossip.bus.JsonText;
-import io.gossip.bus.OptionRule;
-import io.gossip.bus.SecretFile;
-import io.gossip.bus.TextFile;
+import io.gossip.config.input.JsonText;
+import io.gossip.config.input.OptionRule;
+import io.gossip.config.input.SecretFile;
+import io.gossip.config.input.TextFile;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;

@@ -1,9 +1,9 @@
 package io.gossip.node;
 
-import io.gossip.bus.JsonEnvelope;
 import io.gossip.bus.MessageHeard;
+import io.gossip.bus.internal.JsonEnvelope;
 import io.gossip.member.MemberEvent;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,10 +1,10 @@
 package io.gossip.node;
 
-import io.gossip.bus.OptionRule;
-import io.gossip.bus.internal.Loopback;
+import io.gossip.config.input.Loopback;
+import io.gossip.config.input.OptionRule;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;

@@ -7,8 +7,8 @@ import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
-import io.gossip.member.UnknownMember;
+import io.gossip.member.internal.LimitExceeded;
+import io.gossip.member.internal.UnknownMember;
 import io.gossip.message.serf.QueryFilter;
 import io.gossip.message.serf.UserEvent;
 import io.gossip.node.stats.Sparing;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The operations with which a node sends to the cluster. Thread-safe. Futures fail with {@link
  * UnsupportedOperationException} if the dialect does not support the operation, with {@link
- * io.gossip.member.LimitExceeded} if a size limit is exceeded, and with {@link
+ * io.gossip.member.internal.LimitExceeded} if a size limit is exceeded, and with {@link
  * IllegalStateException} if the node is not running or has left.
  */
 public final class NodeCommands {
@@ -155,7 +155,7 @@ public final class NodeCommands {
 
   /**
    * Marks a failed member as left. A live member refutes this. Fails with {@link
-   * io.gossip.member.UnknownMember} if there is no such member.
+   * io.gossip.member.internal.UnknownMember} if there is no such member.
    *
    * @param prune whether to also remove the member from the member list
    */
@@ -170,7 +170,7 @@ public final class NodeCommands {
 
   /**
    * Estimates the round-trip time between two members, in milliseconds. Fails with {@link
-   * io.gossip.member.UnknownMember} if either has not reported its network coordinate.
+   * io.gossip.member.internal.UnknownMember} if either has not reported its network coordinate.
    *
    * @param b the second member; empty for this peer
    */

@@ -1,14 +1,14 @@
 package io.gossip.node;
 
+import io.gossip.assembly.Monitoring;
 import io.gossip.bus.MessageHeard;
-import io.gossip.bus.internal.Monitoring;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
-import io.gossip.member.Printable;
-import io.gossip.member.SomeNames;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.Printable;
+import io.gossip.member.internal.SomeNames;
 import io.gossip.message.Encoded;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.Watch;

@@ -1,10 +1,10 @@
 package io.gossip.node;
 
 import io.gossip.bus.EventHeard;
-import io.gossip.bus.ForeignTraffic;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.Recovery;
-import io.gossip.bus.SharedDataEvent;
+import io.gossip.bus.internal.ForeignTraffic;
+import io.gossip.bus.internal.SharedDataEvent;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;

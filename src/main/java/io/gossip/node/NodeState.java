@@ -1,7 +1,7 @@
 package io.gossip.node;
 
 import io.gossip.bus.StateList;
-import io.gossip.bus.StateSetRequest;
+import io.gossip.bus.internal.StateSetRequest;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A node's shared state API. Thread-safe. Futures fail with {@link io.gossip.member.LimitExceeded}
- * if a size limit is exceeded, and with {@link IllegalStateException} if the node is not running or
- * is asked to write after leaving the cluster.
+ * A node's shared state API. Thread-safe. Futures fail with {@link
+ * io.gossip.member.internal.LimitExceeded} if a size limit is exceeded, and with {@link
+ * IllegalStateException} if the node is not running or is asked to write after leaving the cluster.
  */
 public final class NodeState {
   private final GossipNode node;

@@ -1,6 +1,6 @@
 package io.gossip.node;
 
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.OptionRule;
 import io.gossip.member.HostAndPort;
 import io.gossip.protocol.Setting;
 

@@ -1,8 +1,8 @@
 package io.gossip.node;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.peer.Peer;
 import io.gossip.peer.PeerEffects;
 import io.vertx.core.Future;

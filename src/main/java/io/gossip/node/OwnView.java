@@ -1,7 +1,7 @@
 package io.gossip.node;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.peer.Peer;
 import io.gossip.peer.PeerEffects;
 import io.gossip.peer.ViewKey;

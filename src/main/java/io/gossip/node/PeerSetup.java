@@ -1,13 +1,12 @@
 package io.gossip.node;
 
-
-import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.SetupAddresses;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
-import io.gossip.member.Printable;
-import io.gossip.member.SomeNames;
+import io.gossip.member.internal.Printable;
+import io.gossip.member.internal.SomeNames;
 import io.gossip.peer.Peer;
 import io.gossip.peer.PendingReplacements;
 import io.vertx.core.Future;

@@ -1,12 +1,12 @@
 package io.gossip.node;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.AuditEntry;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.JsonEnvelope;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.AuditEntry;
+import io.gossip.bus.internal.JsonEnvelope;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.RecoverRequest;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package io.gossip.node;
 
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.LocalServices.Relay;
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.LocalServices.Relay;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,6 +1,6 @@
 package io.gossip.node;
 
-import io.gossip.bus.TextFile;
+import io.gossip.config.input.TextFile;
 import io.gossip.member.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.gossip.node;
 
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.SnapshotRequest;
+import io.gossip.bus.internal.SnapshotRequest;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 

@@ -1,8 +1,8 @@
 package io.gossip.node;
 
-import io.gossip.bus.OptionRule;
-import io.gossip.bus.SecretFile;
-import io.gossip.bus.TextFile;
+import io.gossip.config.input.OptionRule;
+import io.gossip.config.input.SecretFile;
+import io.gossip.config.input.TextFile;
 import io.gossip.member.Bytes;
 import io.gossip.message.Signer;
 import io.gossip.wire.Ed25519;

@@ -1,6 +1,6 @@
 package io.gossip.node;
 
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.OptionRule;
 
 /**
  * Options for shared state. Unset options use their defaults.

@@ -1,9 +1,9 @@
 package io.gossip.node;
 
-import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.StorageOpened;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.StorageOpened;
 import io.gossip.isolation.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

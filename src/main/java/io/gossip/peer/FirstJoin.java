@@ -1,6 +1,6 @@
 package io.gossip.peer;
 
-import io.gossip.member.SomeNames;
+import io.gossip.member.internal.SomeNames;
 import io.gossip.protocol.Swim;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -2,10 +2,10 @@ package io.gossip.peer;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.Newest;
-import io.gossip.member.UnknownMember;
+import io.gossip.member.internal.LimitExceeded;
+import io.gossip.member.internal.Newest;
+import io.gossip.member.internal.UnknownMember;
 import io.gossip.message.Notice;
 import io.gossip.message.UserMessage;
 import io.gossip.protocol.Effects;

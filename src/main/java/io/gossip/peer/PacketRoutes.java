@@ -1,7 +1,7 @@
 package io.gossip.peer;
 
 import io.gossip.member.MemberAddress;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
 import io.gossip.message.Encoded;

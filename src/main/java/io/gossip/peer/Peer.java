@@ -6,8 +6,8 @@ import io.gossip.member.Evidence.Attempt;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
 import io.gossip.message.Announcement;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.Notice;
@@ -392,7 +392,8 @@ public final class Peer {
   /**
    * Replaces the own tags.
    *
-   * @throws io.gossip.member.LimitExceeded if they do not fit the metadata; nothing is changed
+   * @throws io.gossip.member.internal.LimitExceeded if they do not fit the metadata; nothing is
+   *     changed
    */
   public void setTags(long now, Map<String, String> newTags, PeerEffects out) {
     inputs.run(
@@ -422,7 +423,7 @@ public final class Peer {
    *
    * @param channel empty for all
    * @param succeeded is run when the call succeeds
-   * @throws io.gossip.member.LimitExceeded if it does not fit a packet
+   * @throws io.gossip.member.internal.LimitExceeded if it does not fit a packet
    */
   public void sendToChannel(
       long now, Bytes payload, String channel, Runnable succeeded, PeerEffects out) {
@@ -434,8 +435,8 @@ public final class Peer {
    * Sends an opaque message to one member, over a stream if it fits no packet; nothing is heard of
    * it again.
    *
-   * @throws io.gossip.member.LimitExceeded if it is longer than 1 MiB
-   * @throws io.gossip.member.UnknownMember if no such member is present
+   * @throws io.gossip.member.internal.LimitExceeded if it is longer than 1 MiB
+   * @throws io.gossip.member.internal.UnknownMember if no such member is present
    * @throws UnsupportedOperationException if it is a stranger, in Serf's dialect
    */
   public void sendToOne(long now, Bytes payload, String to, PeerEffects out) {

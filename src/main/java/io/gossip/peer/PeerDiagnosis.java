@@ -1,12 +1,12 @@
 package io.gossip.peer;
 
-import io.gossip.member.Condition;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
-import io.gossip.member.SomeNames;
+import io.gossip.member.internal.Condition;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
+import io.gossip.member.internal.SomeNames;
 import io.gossip.protocol.LayerDoor;
 import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.MemberRecord;

@@ -1,9 +1,9 @@
 package io.gossip.peer;
 
-import io.gossip.member.EventReasons;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.member.internal.EventReasons;
 import io.gossip.peer.PendingReplacements.Trial;
 import io.gossip.protocol.LayerDoor;
 import io.gossip.protocol.MemberChange;

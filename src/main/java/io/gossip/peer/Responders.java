@@ -1,7 +1,7 @@
 package io.gossip.peer;
 
 import io.gossip.member.MemberState;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.protocol.LayerDoor;
 import io.gossip.protocol.MemberRecord;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.gossip.peer;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
 import io.gossip.message.serf.UserEvent;
 import io.gossip.serf.KeyOperation;
 import io.gossip.serf.KeyResults;
@@ -43,7 +43,8 @@ public final class SerfCommands {
   /**
    * Tells everybody something, ourselves included.
    *
-   * @throws io.gossip.member.LimitExceeded if name and payload exceed the limit of user events
+   * @throws io.gossip.member.internal.LimitExceeded if name and payload exceed the limit of user
+   *     events
    */
   public void event(long now, String name, Bytes payload, boolean coalesce, PeerEffects out) {
     event(now, name, payload, coalesce, heard -> {}, out);
@@ -64,7 +65,7 @@ public final class SerfCommands {
   /**
    * Asks everybody; answers come as effects under the returned token until {@code queryEnded}.
    *
-   * @throws io.gossip.member.LimitExceeded if the query exceeds the limit of queries
+   * @throws io.gossip.member.internal.LimitExceeded if the query exceeds the limit of queries
    */
   public long ask(long now, Question question, PeerEffects out) {
     return inputs.call(now, out, door -> serf.ask(now, question, door));
@@ -74,7 +75,7 @@ public final class SerfCommands {
    * Asks some members what they know of another; answers come as effects under the returned token
    * until {@code queryEnded}.
    *
-   * @throws io.gossip.member.LimitExceeded if the name is too long
+   * @throws io.gossip.member.internal.LimitExceeded if the name is too long
    */
   public long askWhy(
       long now, String name, List<MemberAddress> members, long timeoutMillis, PeerEffects out) {
@@ -84,7 +85,7 @@ public final class SerfCommands {
   /**
    * Answers a query that came in, once; too late is no error.
    *
-   * @throws io.gossip.member.LimitExceeded if the answer exceeds the limit of answers
+   * @throws io.gossip.member.internal.LimitExceeded if the answer exceeds the limit of answers
    */
   public void answer(long now, long token, Bytes payload, PeerEffects out) {
     inputs.run(now, out, door -> serf.answer(now, token, payload, door));

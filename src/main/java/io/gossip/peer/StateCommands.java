@@ -29,7 +29,7 @@ public final class StateCommands {
    * @param value JSON, not empty
    * @param ttlMillis it lives; 0 for ever
    * @param channel whose members alone are shown it; empty for all
-   * @throws io.gossip.member.LimitExceeded if the key's quota is full; nothing is changed
+   * @throws io.gossip.member.internal.LimitExceeded if the key's quota is full; nothing is changed
    * @throws IllegalArgumentException if the key or the channel is malformed
    */
   public StateEntry set(
@@ -44,7 +44,7 @@ public final class StateCommands {
    * @param ttlMillis they live; 0 for ever
    * @param channel whose members alone are shown them; empty for all
    * @return the version of all these keys
-   * @throws io.gossip.member.LimitExceeded as {@link #set}; nothing is changed
+   * @throws io.gossip.member.internal.LimitExceeded as {@link #set}; nothing is changed
    */
   public StateVersion setAll(
       long now, Map<String, Bytes> values, long ttlMillis, String channel, PeerEffects out) {

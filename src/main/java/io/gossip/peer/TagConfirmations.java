@@ -1,6 +1,6 @@
 package io.gossip.peer;
 
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.protocol.LayerDoor;
 import io.gossip.protocol.MemberRecord;
 import io.gossip.protocol.Millis;

@@ -1,11 +1,11 @@
 package io.gossip.protocol;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
 import io.gossip.message.Encoded;

@@ -1,6 +1,6 @@
 package io.gossip.raft;
 
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.raft.model.Host;
 import io.gossip.raft.model.LogCategory;
 import io.gossip.raft.store.Persistence;

@@ -1,6 +1,6 @@
 package io.gossip.remote;
 
-import io.gossip.member.QuorumStatus;
+import io.gossip.member.internal.QuorumStatus;
 
 /**
  * What a peer said when it was asked to connect to this host.

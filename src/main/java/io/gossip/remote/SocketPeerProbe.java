@@ -3,7 +3,7 @@ package io.gossip.remote;
 import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.QuorumStatus;
+import io.gossip.member.internal.QuorumStatus;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
 import io.gossip.message.Announcement.CallAsked;

@@ -1,7 +1,7 @@
 package io.gossip.serf;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.message.Signature;
 import io.gossip.message.Versions;
 import io.gossip.message.serf.Query;

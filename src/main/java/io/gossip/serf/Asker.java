@@ -1,8 +1,8 @@
 package io.gossip.serf;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.MemberAddress;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.message.Signature;
 import io.gossip.message.serf.Query;
 import io.gossip.protocol.Lane;

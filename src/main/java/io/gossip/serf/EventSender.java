@@ -1,7 +1,7 @@
 package io.gossip.serf;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.message.UserMessage;
 import io.gossip.message.serf.EventId;
 import io.gossip.message.serf.UserEvent;

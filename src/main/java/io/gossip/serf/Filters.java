@@ -1,6 +1,6 @@
 package io.gossip.serf;
 
-import io.gossip.member.GoExpression;
+import io.gossip.member.internal.GoExpression;
 import io.gossip.message.serf.QueryFilter;
 import java.util.List;
 import java.util.Map;

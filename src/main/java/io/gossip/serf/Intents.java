@@ -1,9 +1,9 @@
 package io.gossip.serf;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.EventReasons;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.member.internal.EventReasons;
 import io.gossip.message.Signature;
 import io.gossip.message.serf.JoinIntent;
 import io.gossip.message.serf.LeaveIntent;

@@ -1,9 +1,9 @@
 package io.gossip.serf;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.EventReasons;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEventType;
+import io.gossip.member.internal.EventReasons;
 import io.gossip.message.TagCodec;
 import io.gossip.message.serf.SerfPayloads;
 import io.gossip.message.serf.UserEvent;
@@ -254,7 +254,7 @@ public final class Serf implements Layer, DialectRules {
   /**
    * Asks everybody; answers come as effects under the returned token.
    *
-   * @throws io.gossip.member.LimitExceeded if the query is too long
+   * @throws io.gossip.member.internal.LimitExceeded if the query is too long
    */
   public long ask(long now, Question question, SerfEffects out) {
     return asker.ask(now, question, ToApplication.INSTANCE, out);
@@ -263,7 +263,7 @@ public final class Serf implements Layer, DialectRules {
   /**
    * Asks some members what they know of another; answers come as effects under the returned token.
    *
-   * @throws io.gossip.member.LimitExceeded if the name is too long
+   * @throws io.gossip.member.internal.LimitExceeded if the name is too long
    */
   public long askWhy(
       long now, String name, List<MemberAddress> members, long timeoutMillis, SerfEffects out) {
@@ -275,7 +275,7 @@ public final class Serf implements Layer, DialectRules {
   /**
    * Answers a query that came in, once.
    *
-   * @throws io.gossip.member.LimitExceeded if the answer is too long
+   * @throws io.gossip.member.internal.LimitExceeded if the answer is too long
    */
   public void answer(long now, long token, Bytes payload, SerfEffects out) {
     answers.answer(now, token, payload, out);

@@ -1,6 +1,6 @@
 package io.gossip.serf;
 
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.message.serf.Coordinate;
 import java.util.Arrays;
 import java.util.Collections;

@@ -3,8 +3,8 @@ package io.gossip.singleton;
 import io.gossip.keyed.Arrival;
 import io.gossip.keyed.MinorityWait;
 import io.gossip.member.Member;
-import io.gossip.member.Printable;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.Printable;
 import java.lang.System.Logger.Level;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.gossip.state;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.message.StateDelta.Item;
 import io.gossip.message.StateDelta.OfOwner;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.gossip.state;
 
 import io.gossip.crdt.ValueType;
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.LimitExceeded;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

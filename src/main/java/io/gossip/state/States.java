@@ -80,7 +80,7 @@ public final class States {
    * @param ttlMillis it lives; 0 for ever
    * @param channel whose members alone are shown it; empty for all
    * @return what others have to be told
-   * @throws io.gossip.member.LimitExceeded if the key's quota is full; nothing is changed
+   * @throws io.gossip.member.internal.LimitExceeded if the key's quota is full; nothing is changed
    * @throws IllegalArgumentException if the key or the channel is malformed
    */
   public OfOwner set(long now, String key, Bytes value, long ttlMillis, String channel) {
@@ -94,7 +94,7 @@ public final class States {
    * @param ttlMillis they live; 0 for ever
    * @param channel whose members alone are shown them; empty for all
    * @return what others have to be told
-   * @throws io.gossip.member.LimitExceeded as {@link #set}; nothing is changed
+   * @throws io.gossip.member.internal.LimitExceeded as {@link #set}; nothing is changed
    */
   public OfOwner setAll(long now, Map<String, Bytes> values, long ttlMillis, String channel) {
     Set<String> before = announcer.channels();

@@ -1,7 +1,7 @@
 package io.gossip.storage;
 
-import io.gossip.bus.AuditEntry;
-import io.gossip.bus.FilmRequest;
+import io.gossip.bus.internal.AuditEntry;
+import io.gossip.bus.internal.FilmRequest;
 import io.gossip.storage.store.PeerStore;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;

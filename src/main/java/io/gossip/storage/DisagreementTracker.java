@@ -1,6 +1,6 @@
 package io.gossip.storage;
 
-import io.gossip.bus.Disagreement;
+import io.gossip.bus.internal.Disagreement;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gossip.storage;
 
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.LocalBus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,6 +1,6 @@
 package io.gossip.storage;
 
-import io.gossip.bus.AuditEntry;
+import io.gossip.bus.internal.AuditEntry;
 import io.gossip.isolation.Workers;
 import io.gossip.storage.file.AuditJson;
 import io.gossip.storage.file.BatchJson;

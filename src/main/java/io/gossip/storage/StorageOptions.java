@@ -1,7 +1,7 @@
 package io.gossip.storage;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.OptionRule;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.config.input.OptionRule;
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;

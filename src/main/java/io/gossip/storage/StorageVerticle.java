@@ -1,15 +1,15 @@
 package io.gossip.storage;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.HistoryNote;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.Requests;
-import io.gossip.bus.internal.AlignedTimers;
-import io.gossip.bus.internal.BeforeFilm;
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.ModuleCheck;
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.ModuleCheck;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.Requests;
 import io.gossip.bus.internal.SetupAddresses;
+import io.gossip.health.history.BeforeFilm;
+import io.gossip.health.history.HistoryNote;
+import io.gossip.isolation.AlignedTimers;
+import io.gossip.isolation.Contexts;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.MessageConsumer;

@@ -1,6 +1,6 @@
 package io.gossip.storage;
 
-import io.gossip.bus.SecretFile;
+import io.gossip.config.input.SecretFile;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

@@ -1,10 +1,10 @@
 package io.gossip.storage;
 
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.Film;
-import io.gossip.bus.FilmRequest;
-import io.gossip.bus.HistoryNote;
-import io.gossip.bus.MemberJson;
+import io.gossip.bus.internal.Film;
+import io.gossip.bus.internal.FilmRequest;
+import io.gossip.bus.internal.MemberJson;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.member.MemberEvent;
 import io.gossip.storage.store.PeerStore;
 import io.vertx.core.Future;

@@ -3,7 +3,7 @@ package io.gossip.storage;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
 import io.gossip.bus.internal.FailureEvents;
-import io.gossip.bus.internal.HistoryStart;
+import io.gossip.health.history.HistoryStart;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.storage.store.PeerStore;

@@ -1,6 +1,5 @@
 package io.gossip.testing;
 
-import io.gossip.bus.Addresses;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.QueryHeard;
@@ -8,6 +7,7 @@ import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.StateJson;
+import io.gossip.bus.internal.Addresses;
 import io.gossip.client.KeyedRequest;
 import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;

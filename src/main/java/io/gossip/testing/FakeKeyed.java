@@ -1,16 +1,16 @@
 package io.gossip.testing;
 
+import io.gossip.assembly.MemberCalls;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.StateJson;
-import io.gossip.bus.internal.Contexts;
 import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.KeyedBodies;
 import io.gossip.bus.internal.KeyedRosters;
-import io.gossip.bus.internal.MemberCalls;
 import io.gossip.client.ActiveKey;
 import io.gossip.client.KeyedOptions;
 import io.gossip.client.KeyedRequest;
+import io.gossip.isolation.Contexts;
 import io.gossip.keyed.Batch;
 import io.gossip.keyed.BatchCodec;
 import io.gossip.keyed.KeyedEffects;

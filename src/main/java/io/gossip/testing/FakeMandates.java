@@ -1,6 +1,6 @@
 package io.gossip.testing;
 
-import io.gossip.bus.LeadRequest;
+import io.gossip.bus.internal.LeadRequest;
 import io.gossip.bus.internal.SingletonMarker;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;

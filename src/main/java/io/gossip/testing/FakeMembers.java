@@ -1,12 +1,10 @@
 package io.gossip.testing;
 
-import io.gossip.bus.MemberJson;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
-import io.gossip.member.EventReasons;
 import io.gossip.member.Evidence;
 import io.gossip.member.Evidence.Attempt;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberCounts;
@@ -14,7 +12,9 @@ import io.gossip.member.MemberDetails;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.member.UnknownMember;
+import io.gossip.member.internal.EventReasons;
+import io.gossip.member.internal.LimitExceeded;
+import io.gossip.member.internal.UnknownMember;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.gossip.testing;
 
-import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.QuorumLoss;
-import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.SharedDataConflict;
-import io.gossip.bus.SharedDataEvent;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.RecoverRequest;
+import io.gossip.bus.internal.SharedDataEvent;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,16 +1,16 @@
 package io.gossip.web;
 
-import io.gossip.bus.Disagreement;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.Film;
-import io.gossip.bus.HistoryNote;
-import io.gossip.bus.JsonText;
-import io.gossip.bus.MemberJson;
-import io.gossip.bus.OptionRule;
-import io.gossip.bus.TextFile;
+import io.gossip.bus.internal.Disagreement;
+import io.gossip.bus.internal.Film;
+import io.gossip.bus.internal.MemberJson;
+import io.gossip.config.input.JsonText;
+import io.gossip.config.input.OptionRule;
+import io.gossip.config.input.TextFile;
 import io.gossip.health.Health;
 import io.gossip.health.HealthTimeline;
 import io.gossip.health.History;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.isolation.JsonFormat;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;

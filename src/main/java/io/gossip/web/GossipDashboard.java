@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.OptionRule;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.web.auth.Role;
 import io.vertx.core.Context;

@@ -1,10 +1,10 @@
 package io.gossip.web;
 
-import io.gossip.bus.AuditEntry;
-import io.gossip.bus.Film;
-import io.gossip.bus.HistoryNote;
-import io.gossip.bus.internal.BeforeFilm;
+import io.gossip.bus.internal.AuditEntry;
+import io.gossip.bus.internal.Film;
 import io.gossip.health.History;
+import io.gossip.health.history.BeforeFilm;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.isolation.Workers;
 import io.gossip.web.api.FilmRoute;
 import io.gossip.web.auth.ActionGuard;

@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import io.gossip.bus.internal.Contexts;
+import io.gossip.isolation.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

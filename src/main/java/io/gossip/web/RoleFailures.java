@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

@@ -1,7 +1,7 @@
 package io.gossip.web;
 
-import io.gossip.bus.SnapshotRequest;
 import io.gossip.bus.internal.Operation;
+import io.gossip.bus.internal.SnapshotRequest;
 import io.gossip.web.api.PeerRequests;
 import io.gossip.web.auth.Audit;
 import io.gossip.web.auth.AuditedCommands;

@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.OptionRule;
 import io.gossip.web.http.TrustedProxies;
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;

@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.gossip.web.auth.Login;
 import io.gossip.web.tls.TlsReload;
 import io.vertx.core.Future;

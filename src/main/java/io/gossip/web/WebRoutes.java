@@ -1,10 +1,10 @@
 package io.gossip.web;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.HistoryNote;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.internal.AlignedTimers;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.client.GossipClient;
+import io.gossip.health.history.HistoryNote;
+import io.gossip.isolation.AlignedTimers;
 import io.gossip.isolation.Workers;
 import io.gossip.web.api.EventLog;
 import io.gossip.web.api.EventStreams;

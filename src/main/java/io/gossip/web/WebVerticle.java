@@ -1,6 +1,6 @@
 package io.gossip.web;
 
-import io.gossip.bus.internal.ModuleCheck;
+import io.gossip.assembly.ModuleCheck;
 import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
 import io.gossip.web.auth.Audit;

@@ -2,7 +2,7 @@ package io.gossip.wire;
 
 import io.gossip.member.ByteSource;
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
+import io.gossip.member.internal.LimitExceeded;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.gossip.wire;
 
-import io.gossip.member.LimitExceeded;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.NodeState;
 import io.gossip.message.PushPull;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.assembly.LocalMember;
 import io.gossip.client.GossipClient;
 import io.gossip.config.Logged;
 import io.gossip.integration.cluster.GossipClusterOptions;

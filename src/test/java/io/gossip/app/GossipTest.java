@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
-import io.gossip.bus.FilmRequest;
+import io.gossip.assembly.LocalMember;
 import io.gossip.bus.PeerReads;
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.FilmRequest;
 import io.gossip.client.GossipClient;
 import io.gossip.config.Logged;
 import io.gossip.integration.cluster.GossipClusterManager;

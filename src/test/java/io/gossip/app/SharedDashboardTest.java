@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.Slow;
-import io.gossip.bus.Addresses;
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.assembly.LocalMember;
+import io.gossip.bus.internal.Addresses;
 import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.interop.LoopbackPorts;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.Waiting;
 import io.gossip.storage.StorageOptions;

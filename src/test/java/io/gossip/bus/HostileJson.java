@@ -1,5 +1,11 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.EvidenceJson;
+import io.gossip.bus.internal.MemberJson;
+import io.gossip.bus.internal.PartitionJson;
+import io.gossip.bus.internal.Requests;
+import io.gossip.bus.internal.StateRequests;
+import io.gossip.bus.internal.TalkRequests;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;

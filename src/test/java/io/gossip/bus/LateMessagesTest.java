@@ -3,6 +3,7 @@ package io.gossip.bus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.config.Logged;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

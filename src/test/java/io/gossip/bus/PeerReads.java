@@ -1,5 +1,10 @@
 package io.gossip.bus;
 
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.Film;
+import io.gossip.bus.internal.FilmRequest;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.WatchesAnswer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

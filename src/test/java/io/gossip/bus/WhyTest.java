@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.member.EventReasons;
+import io.gossip.bus.internal.EvidenceJson;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.member.Evidence;
 import io.gossip.member.Evidence.Accusation;
 import io.gossip.member.Evidence.Attempt;
@@ -16,6 +17,7 @@ import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.member.internal.EventReasons;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,17 +1,17 @@
 package io.gossip.client;
 
-import io.gossip.bus.Addresses;
 import io.gossip.bus.JoinResult;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.MemberJson;
-import io.gossip.bus.Requests;
 import io.gossip.bus.SampleMembers;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.MemberJson;
+import io.gossip.bus.internal.Requests;
 import io.gossip.member.HostAndPort;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.member.internal.LimitExceeded;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
-import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.member.MemberEvent;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;

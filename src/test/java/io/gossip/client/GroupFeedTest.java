@@ -2,10 +2,10 @@ package io.gossip.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.StateJson;
 import io.gossip.bus.StateList;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.StateEntry;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.QueryHeard;
-import io.gossip.bus.internal.Contexts;
+import io.gossip.isolation.Contexts;
 import io.gossip.member.Dialect;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;

@@ -4,8 +4,8 @@ import static io.gossip.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gossip.assembly.LocalMember;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.internal.LocalMember;
 import io.gossip.calls.CallKind;
 import io.gossip.calls.CallSeries.Totals;
 import io.gossip.node.LoopbackPeers;

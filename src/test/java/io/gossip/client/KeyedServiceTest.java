@@ -13,10 +13,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
+import io.gossip.assembly.KeyedStats;
+import io.gossip.assembly.LocalMember;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.KeyedAnnouncement;
-import io.gossip.bus.internal.KeyedStats;
-import io.gossip.bus.internal.LocalMember;
 import io.gossip.client.KeyedException.Outcome;
 import io.gossip.member.Member;
 import io.gossip.node.Waiting;

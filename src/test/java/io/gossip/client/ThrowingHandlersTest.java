@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.MemberJson;
 import io.gossip.bus.SampleMembers;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;

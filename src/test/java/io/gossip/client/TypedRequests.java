@@ -1,7 +1,7 @@
 package io.gossip.client;
 
-import io.gossip.bus.DirectRequest;
 import io.gossip.bus.QueryAnswers;
+import io.gossip.bus.internal.DirectRequest;
 import io.vertx.core.Future;
 
 /** Sends a request as the client's own calls do, and returns the whole response. */

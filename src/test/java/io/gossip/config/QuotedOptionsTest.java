@@ -3,7 +3,7 @@ package io.gossip.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.gossip.bus.ConfigReader;
+import io.gossip.config.input.ConfigReader;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.config.GossipConfigOptions;
 import io.gossip.integration.discovery.DiscoveryOptions;

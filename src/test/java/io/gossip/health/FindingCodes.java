@@ -70,7 +70,7 @@ final class FindingCodes {
       classes.add(type);
     }
     followRecord("io/gossip/health/Finding");
-    followRecord("io/gossip/member/Problem");
+    followRecord("io/gossip/member/internal/Problem");
   }
 
   /** Follows the components "code" and "advice". Returns false if there is no such record. */

@@ -3,8 +3,8 @@ package io.gossip.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.MainClasses;
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.gossip.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.bus.Film;
-import io.gossip.bus.HistoryNote;
 import io.gossip.bus.SampleMembers;
+import io.gossip.bus.internal.Film;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
 import io.vertx.core.json.JsonArray;

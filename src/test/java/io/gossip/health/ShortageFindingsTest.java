@@ -6,7 +6,7 @@ import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.SampleMembers;
 import io.gossip.bus.internal.ProblemJson;
 import io.gossip.member.MemberState;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

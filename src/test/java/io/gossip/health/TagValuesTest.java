@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Film;
 import io.gossip.bus.Schemas;
+import io.gossip.bus.internal.Film;
 import io.gossip.member.MemberEvent;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.sim.Conditions;

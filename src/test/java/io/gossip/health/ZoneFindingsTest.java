@@ -3,11 +3,11 @@ package io.gossip.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.ConditionJson;
 import io.gossip.bus.SampleMembers;
-import io.gossip.member.Condition;
+import io.gossip.bus.internal.ConditionJson;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
+import io.gossip.member.internal.Condition;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;

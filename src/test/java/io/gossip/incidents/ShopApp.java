@@ -1,6 +1,6 @@
 package io.gossip.incidents;
 
-import io.gossip.bus.DirectRequest;
+import io.gossip.bus.internal.DirectRequest;
 import io.gossip.client.GossipClient;
 import io.gossip.client.KeyOwnership;
 import io.gossip.client.KeyedInstance;

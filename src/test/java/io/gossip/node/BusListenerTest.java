@@ -2,16 +2,16 @@ package io.gossip.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.ClusterMessage;
+import io.gossip.assembly.DeliveryHolds;
 import io.gossip.bus.EventHeard;
-import io.gossip.bus.ForeignTraffic;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.NameConflict;
-import io.gossip.bus.PartitionJson;
 import io.gossip.bus.StateJson;
-import io.gossip.bus.internal.DeliveryHolds;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.ClusterMessage;
+import io.gossip.bus.internal.ForeignTraffic;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.PartitionJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.PartitionNews;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
-import io.gossip.bus.RoutingRequest;
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.RoutingRequest;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.member.MemberState;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;

@@ -5,7 +5,7 @@ import static io.gossip.node.Replies.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.Slow;
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberState;
 import io.vertx.core.Future;

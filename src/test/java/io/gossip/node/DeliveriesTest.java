@@ -4,9 +4,9 @@ import static io.gossip.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.Slow;
+import io.gossip.assembly.DeliveryHolds;
+import io.gossip.assembly.LocalMember;
 import io.gossip.bus.EventHeard;
-import io.gossip.bus.internal.DeliveryHolds;
-import io.gossip.bus.internal.LocalMember;
 import io.gossip.client.GossipClient;
 import io.gossip.config.Logged;
 import io.gossip.harness.Poll;

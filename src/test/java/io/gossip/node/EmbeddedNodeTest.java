@@ -17,7 +17,7 @@ import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
-import io.gossip.member.UnknownMember;
+import io.gossip.member.internal.UnknownMember;
 import io.gossip.serf.IncomingQuery;
 import io.gossip.serf.KeyOperation;
 import io.vertx.core.Future;

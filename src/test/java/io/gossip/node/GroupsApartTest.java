@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
-import io.gossip.bus.Addresses;
-import io.gossip.bus.ForeignTraffic;
 import io.gossip.bus.JoinResult;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.NameConflict;
 import io.gossip.bus.Schemas;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.ForeignTraffic;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;

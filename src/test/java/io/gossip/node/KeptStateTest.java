@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.StateJson;
-import io.gossip.bus.StorageOpened;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.StorageOpened;
 import io.gossip.client.StateClient;
 import io.gossip.member.StateEntry;
 import io.gossip.storage.StorageOptions;

@@ -10,10 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NeedsPosix;
-import io.gossip.bus.Addresses;
 import io.gossip.bus.KeysAnswer;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.client.GossipClient;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;

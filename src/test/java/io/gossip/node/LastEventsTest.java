@@ -2,8 +2,8 @@ package io.gossip.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.member.MemberState;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.StorageOpened;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.StorageOpened;
 import io.gossip.interop.LoopbackPorts;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;

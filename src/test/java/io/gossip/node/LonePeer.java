@@ -1,6 +1,6 @@
 package io.gossip.node;
 
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.assembly.Monitoring;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.stats.MemberReport;
 import io.gossip.node.stats.MonotonicClock;

@@ -4,10 +4,10 @@ import static io.gossip.bus.SampleMembers.event;
 import static io.gossip.bus.SampleMembers.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.assembly.Monitoring;
 import io.gossip.bus.EventHeard;
-import io.gossip.bus.ForeignTraffic;
 import io.gossip.bus.MessageHeard;
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.ForeignTraffic;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;

@@ -4,9 +4,9 @@ import static io.gossip.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.StorageOpened;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.StorageOpened;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.MemberAddress;
 import io.vertx.core.Future;

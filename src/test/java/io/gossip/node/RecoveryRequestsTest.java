@@ -7,11 +7,11 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.Slow;
-import io.gossip.bus.Addresses;
-import io.gossip.bus.AuditEntry;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.AuditEntry;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberState;
 import io.vertx.core.Future;

@@ -4,14 +4,14 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.Slow;
+import io.gossip.assembly.LocalMember;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.DataReport;
-import io.gossip.bus.internal.LocalMember;
 import io.gossip.health.Finding;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
 import io.gossip.member.Bytes;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;

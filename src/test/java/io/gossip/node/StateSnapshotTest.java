@@ -3,9 +3,9 @@ package io.gossip.node;
 import static io.gossip.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.internal.DeliveryHolds;
+import io.gossip.assembly.DeliveryHolds;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.TransientKeys;
 import io.gossip.client.GossipClient;
 import io.gossip.harness.Poll;

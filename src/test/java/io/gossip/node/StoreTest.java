@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.Requests;
 import io.gossip.bus.Schemas;
-import io.gossip.bus.StorageOpened;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.Requests;
+import io.gossip.bus.internal.StorageOpened;
 import io.gossip.harness.Poll;
 import io.gossip.member.Dialect;
 import io.gossip.member.Member;

@@ -2,7 +2,7 @@ package io.gossip.node;
 
 import static io.gossip.Futures.within;
 
-import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
 import io.vertx.core.Future;

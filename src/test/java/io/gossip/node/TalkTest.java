@@ -9,15 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
-import io.gossip.bus.Addresses;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.KeysAnswer;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryHeard;
 import io.gossip.bus.QueryRequest;
 import io.gossip.bus.Schemas;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;

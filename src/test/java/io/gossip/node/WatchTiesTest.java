@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.PeerReads;
 import io.gossip.bus.Schemas;
-import io.gossip.bus.WatchesAnswer;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.WatchesAnswer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;

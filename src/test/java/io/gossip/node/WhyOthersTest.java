@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.Schemas;
+import io.gossip.bus.internal.Addresses;
 import io.gossip.member.MemberState;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.gossip.bus.BuildInfo;
+import io.gossip.assembly.BuildInfo;
 import io.gossip.harness.Processes;
 import java.io.IOException;
 import java.nio.file.Path;

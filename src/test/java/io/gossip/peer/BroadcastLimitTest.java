@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.WrittenPage;
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
+import io.gossip.member.internal.LimitExceeded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.regex.Matcher;

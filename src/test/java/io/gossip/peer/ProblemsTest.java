@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.ConditionJson;
+import io.gossip.bus.internal.ConditionJson;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
 import io.gossip.health.Severity;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.Problem;
 import io.gossip.member.StateVersion;
+import io.gossip.member.internal.Problem;
 import io.gossip.message.Ack;
 import io.gossip.message.Alive;
 import io.gossip.message.Announcement;

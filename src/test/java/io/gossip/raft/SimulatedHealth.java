@@ -2,8 +2,8 @@ package io.gossip.raft;
 
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.SampleMembers;
-import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.DataReport;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.calls.CallKind;
 import io.gossip.calls.CallRecorder;
 import io.gossip.health.Health;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.MemberState;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.message.serf.LeaveIntent;
 import io.gossip.message.serf.UserEvent;
 import io.gossip.protocol.ProtocolConfig;

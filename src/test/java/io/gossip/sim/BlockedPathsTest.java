@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
-import io.gossip.bus.ConditionJson;
+import io.gossip.bus.internal.ConditionJson;
 import io.gossip.health.Finding;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;

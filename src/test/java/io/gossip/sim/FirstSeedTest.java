@@ -3,7 +3,7 @@ package io.gossip.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.member.MemberAddress;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.gossip.message.serf.EventId;
 import io.gossip.message.serf.UserEvent;
 import io.gossip.protocol.ProtocolConfig;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.LongSimulation;
 import io.gossip.Seeds;
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
 import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.List;

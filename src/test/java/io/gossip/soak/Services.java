@@ -1,6 +1,6 @@
 package io.gossip.soak;
 
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.client.GossipClient;
 import io.gossip.client.KeyedService;
 import io.vertx.core.Future;

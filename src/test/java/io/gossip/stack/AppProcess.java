@@ -1,12 +1,12 @@
 package io.gossip.stack;
 
-import io.gossip.bus.SharedDataEvent;
-import io.gossip.bus.internal.Monitoring;
-import io.gossip.bus.internal.Monitoring.Scope;
-import io.gossip.bus.internal.ServiceStats;
-import io.gossip.bus.internal.Shutdown;
-import io.gossip.bus.internal.Shutdown.PeerSteps;
-import io.gossip.bus.internal.Shutdown.Reason;
+import io.gossip.assembly.Monitoring;
+import io.gossip.assembly.Monitoring.Scope;
+import io.gossip.assembly.ServiceStats;
+import io.gossip.assembly.Shutdown;
+import io.gossip.assembly.Shutdown.PeerSteps;
+import io.gossip.assembly.Shutdown.Reason;
+import io.gossip.bus.internal.SharedDataEvent;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
 import io.gossip.keyed.Arrival;

@@ -1,6 +1,6 @@
 package io.gossip.stack;
 
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.raft.SimulatedDisk;
 import io.gossip.sim.Profiles;
 import io.gossip.sim.SimulatedHosts;

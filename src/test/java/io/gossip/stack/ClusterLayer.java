@@ -1,8 +1,8 @@
 package io.gossip.stack;
 
-import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.RecoverRequest;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.data.DataNode;

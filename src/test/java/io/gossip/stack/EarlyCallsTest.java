@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
-import io.gossip.bus.LeadRequest;
+import io.gossip.bus.internal.LeadRequest;
 import io.gossip.health.Severity;
 import io.gossip.keyed.Result;
 import io.gossip.keyed.Settings;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
-import io.gossip.bus.SharedDataEvent;
+import io.gossip.bus.internal.SharedDataEvent;
 import io.gossip.stack.Setup.Backend;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -1,11 +1,11 @@
 package io.gossip.stack;
 
+import io.gossip.assembly.KeyedStats;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.StateJson;
 import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.KeyedRosters;
-import io.gossip.bus.internal.KeyedStats;
 import io.gossip.calls.CallRecorder;
 import io.gossip.client.KeyedOptions;
 import io.gossip.client.SimulatedOptions;

@@ -1,7 +1,7 @@
 package io.gossip.stack;
 
-import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.SharedDataConflict;
+import io.gossip.bus.internal.RecoverRequest;
 import io.gossip.stack.Copies.Write;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;

@@ -1,7 +1,7 @@
 package io.gossip.stack;
 
-import io.gossip.bus.LeadRequest;
-import io.gossip.bus.internal.Shutdown;
+import io.gossip.assembly.Shutdown;
+import io.gossip.bus.internal.LeadRequest;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.calls.CallRecorder;
 import io.gossip.client.SingletonOptions;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.message.StateDelta.OfOwner;
 import io.gossip.singleton.Election;
 import io.gossip.singleton.Marker;

@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.message.StateDelta;
 import io.gossip.message.StateDelta.OfOwner;
 import io.gossip.message.StateDigest;

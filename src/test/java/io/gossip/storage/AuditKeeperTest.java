@@ -4,7 +4,7 @@ import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.AuditEntry;
+import io.gossip.bus.internal.AuditEntry;
 import io.gossip.storage.store.MemoryStore;
 import io.gossip.storage.store.PeerStore;
 import io.vertx.core.Future;

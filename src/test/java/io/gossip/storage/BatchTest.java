@@ -4,7 +4,7 @@ import static io.gossip.bus.SampleMembers.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Disagreement;
+import io.gossip.bus.internal.Disagreement;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;

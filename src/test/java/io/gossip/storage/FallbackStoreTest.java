@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.AuditEntry;
-import io.gossip.bus.Disagreement;
+import io.gossip.bus.internal.AuditEntry;
+import io.gossip.bus.internal.Disagreement;
 import io.gossip.member.MemberState;
 import io.gossip.node.Waiting;
 import io.gossip.storage.store.Batch;

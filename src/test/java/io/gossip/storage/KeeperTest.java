@@ -5,12 +5,12 @@ import static io.gossip.bus.SampleMembers.event;
 import static io.gossip.bus.SampleMembers.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.Disagreement;
-import io.gossip.bus.Film;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.MemberJson;
-import io.gossip.bus.StorageOpened;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.Disagreement;
+import io.gossip.bus.internal.Film;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.MemberJson;
+import io.gossip.bus.internal.StorageOpened;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.storage.store.Batch;

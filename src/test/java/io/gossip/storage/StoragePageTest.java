@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.WrittenPage;
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.StateJson;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.member.Bytes;
 import io.gossip.member.Evidence;
 import io.gossip.member.MemberEvent;

@@ -2,13 +2,13 @@ package io.gossip.storage;
 
 import static io.gossip.Futures.await;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.MemberJson;
 import io.gossip.bus.Schemas;
-import io.gossip.bus.StorageOpened;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.MemberJson;
+import io.gossip.bus.internal.StorageOpened;
 import io.gossip.member.MemberEvent;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

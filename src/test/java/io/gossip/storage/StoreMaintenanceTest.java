@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NeedsPosix;
 import io.gossip.Slow;
-import io.gossip.bus.Addresses;
-import io.gossip.bus.HistoryNote;
-import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.node.Waiting;
 import io.gossip.storage.sqlite.IntegrityCheck;
 import io.gossip.storage.sqlite.SqliteFile;

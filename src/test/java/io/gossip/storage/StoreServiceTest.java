@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Film;
-import io.gossip.bus.FilmRequest;
-import io.gossip.bus.HistoryNote;
-import io.gossip.bus.MemberJson;
 import io.gossip.bus.StateJson;
+import io.gossip.bus.internal.Film;
+import io.gossip.bus.internal.FilmRequest;
+import io.gossip.bus.internal.MemberJson;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberCounts;

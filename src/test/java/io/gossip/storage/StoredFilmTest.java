@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.Film;
-import io.gossip.bus.FilmRequest;
+import io.gossip.bus.internal.Film;
+import io.gossip.bus.internal.FilmRequest;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.storage.store.Batch;

@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
 import io.gossip.bus.KeysAnswer;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.PeerReads;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.StateList;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.client.GossipClient;
 import io.gossip.client.LiveGroup;
 import io.gossip.client.Register;

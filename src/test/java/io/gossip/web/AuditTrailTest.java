@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
-import io.gossip.bus.AuditEntry;
-import io.gossip.bus.Film;
 import io.gossip.bus.Schemas;
+import io.gossip.bus.internal.AuditEntry;
+import io.gossip.bus.internal.Film;
 import io.gossip.health.History;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;

@@ -2,8 +2,8 @@ package io.gossip.web;
 
 import static io.gossip.Futures.within;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;

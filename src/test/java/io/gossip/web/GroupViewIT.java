@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
-import io.gossip.bus.ConditionJson;
 import io.gossip.bus.Schemas;
-import io.gossip.member.Condition;
+import io.gossip.bus.internal.ConditionJson;
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.member.PeerProblems;
+import io.gossip.member.internal.Condition;
+import io.gossip.member.internal.PeerProblems;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

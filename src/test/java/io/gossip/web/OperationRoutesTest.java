@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.internal.HttpRoute;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.MemberCalls;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.internal.KeyedAnnouncement;
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.MemberCalls;
 import io.gossip.cli.Console;
 import io.gossip.client.NotExclusive;
 import io.gossip.client.Registration;

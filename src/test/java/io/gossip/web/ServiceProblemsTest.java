@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
+import io.gossip.assembly.LocalMember;
 import io.gossip.bus.Schemas;
-import io.gossip.bus.internal.LocalMember;
 import io.gossip.cli.Console;
 import io.gossip.client.NotExclusive;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.Monitoring;
 import io.gossip.bus.Schemas;
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.Monitoring;
 import io.gossip.calls.CallKind;
 import io.gossip.calls.CallSeries;
 import io.gossip.calls.Cause;

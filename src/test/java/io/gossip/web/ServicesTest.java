@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.MetricValue;
 import io.gossip.bus.Schemas;
 import io.gossip.client.GossipClient;
 import io.gossip.client.KeyedService;
@@ -14,6 +13,7 @@ import io.gossip.client.SingletonDeployment;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.Managers;
 import io.gossip.integration.metrics.GossipMetrics;
+import io.gossip.metrics.MetricValue;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.MemberAddress;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.message.Announcement;
 import io.gossip.message.Encoded;
 import io.gossip.message.GossipMessage;

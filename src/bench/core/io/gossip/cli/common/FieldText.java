@@ -1,6 +1,6 @@
 package io.gossip.cli.common;
 
-import io.gossip.bus.JsonText;
+import io.gossip.config.input.JsonText;
 import io.vertx.core.json.JsonObject;
 
 /** One field of the gossip options, written {@code gossip.FIELD=VALUE}; fields may be nested. */

@@ -2,8 +2,8 @@ package io.gossip.bench.routing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.harness.Application;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;

@@ -1,7 +1,7 @@
 package packed;
 
 import io.gossip.app.Gossip;
-import io.gossip.bus.ConfigReader;
+import io.gossip.config.input.ConfigReader;
 import io.gossip.client.GossipClient;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;

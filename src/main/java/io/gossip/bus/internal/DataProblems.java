@@ -2,7 +2,7 @@ package io.gossip.bus.internal;
 
 import static io.gossip.bus.internal.ProblemJson.as;
 
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

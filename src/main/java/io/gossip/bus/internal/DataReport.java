@@ -1,7 +1,7 @@
 package io.gossip.bus.internal;
 
-import io.gossip.member.Problem;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.Problem;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;

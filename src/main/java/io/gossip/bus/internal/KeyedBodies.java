@@ -3,7 +3,7 @@ package io.gossip.bus.internal;
 import io.gossip.isolation.UserJson;
 import io.gossip.keyed.Settings;
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
+import io.gossip.member.internal.LimitExceeded;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBus;

@@ -29,7 +29,7 @@ public final class KeyedFigures {
   private long waiting;
 
   /** The form in which a member sends its activity. */
-  static JsonObject encode(Activity.Report report) {
+  public static JsonObject encode(Activity.Report report) {
     JsonObject steps = new JsonObject();
     report.steps().forEach((figure, values) -> steps.put(nameOf(figure), new JsonArray(values)));
     return new JsonObject()

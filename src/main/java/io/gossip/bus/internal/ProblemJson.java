@@ -1,6 +1,6 @@
 package io.gossip.bus.internal;
 
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

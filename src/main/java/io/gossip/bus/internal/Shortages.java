@@ -1,7 +1,7 @@
 package io.gossip.bus.internal;
 
-import io.gossip.member.Condition;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Condition;
+import io.gossip.member.internal.Problem;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

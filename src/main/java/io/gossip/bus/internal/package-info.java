@@ -6,3 +6,7 @@
  * cluster manager's relay and the command line are derived from {@link Operation}.
  */
 package io.gossip.bus.internal;
+
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.Monitoring;
+import io.gossip.assembly.Shutdown;

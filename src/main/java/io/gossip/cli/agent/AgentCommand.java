@@ -10,7 +10,7 @@ import io.gossip.client.GossipClient;
 import io.gossip.config.SettingLayers;
 import io.gossip.config.SettingText;
 import io.gossip.config.Variable;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,9 +1,9 @@
 package io.gossip.cli.agent;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.ForeignTraffic;
-import io.gossip.bus.LocalBus;
-import io.gossip.member.Printable;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.ForeignTraffic;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.Vertx;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

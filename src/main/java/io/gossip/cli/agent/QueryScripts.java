@@ -5,7 +5,7 @@ import io.gossip.bus.QueryHeard;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.client.GossipClient;
 import io.gossip.member.Bytes;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;

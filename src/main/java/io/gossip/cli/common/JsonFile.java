@@ -1,8 +1,8 @@
 package io.gossip.cli.common;
 
-import io.gossip.bus.ConfigReader;
-import io.gossip.bus.JsonText;
-import io.gossip.bus.TextFile;
+import io.gossip.config.input.ConfigReader;
+import io.gossip.config.input.JsonText;
+import io.gossip.config.input.TextFile;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.gossip.cli.common;
 
 import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gossip.cli.common;
 
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -1,7 +1,7 @@
 package io.gossip.cli.common;
 
-import io.gossip.bus.ConfigReader;
-import io.gossip.bus.DidYouMean;
+import io.gossip.config.input.ConfigReader;
+import io.gossip.config.input.DidYouMean;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

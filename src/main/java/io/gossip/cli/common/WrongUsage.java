@@ -1,6 +1,6 @@
 package io.gossip.cli.common;
 
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.OptionRule;
 
 /**
  * An option breaks its rule. The message names the option, where it was set, and the rule, never a

@@ -1,13 +1,13 @@
 package io.gossip.cli.debug;
 
-import io.gossip.bus.SecretFile;
-import io.gossip.bus.TextFile;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.Answer;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.cli.common.DurationText;
 import io.gossip.config.SettingText;
-import io.gossip.member.Printable;
+import io.gossip.config.input.SecretFile;
+import io.gossip.config.input.TextFile;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.gossip.cli.debug;
 
-import io.gossip.bus.BuildInfo;
+import io.gossip.assembly.BuildInfo;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.isolation.JsonFormat;

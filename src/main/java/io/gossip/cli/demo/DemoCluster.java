@@ -1,9 +1,9 @@
 package io.gossip.cli.demo;
 
-import io.gossip.bus.Addresses;
+import io.gossip.assembly.AttachedPeer;
+import io.gossip.assembly.LocalMember;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.internal.AttachedPeer;
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.Addresses;
 import io.gossip.cli.demo.PeerKind.Run;
 import io.gossip.client.GossipClient;
 import io.gossip.client.MemberFollower;

@@ -1,6 +1,6 @@
 package io.gossip.cli.demo;
 
-import io.gossip.bus.internal.Loopback;
+import io.gossip.config.input.Loopback;
 import io.gossip.member.HostAndPort;
 import io.gossip.web.WebOptions;
 import io.gossip.web.WebVerticle;

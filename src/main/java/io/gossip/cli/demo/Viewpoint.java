@@ -1,11 +1,11 @@
 package io.gossip.cli.demo;
 
-import io.gossip.bus.Addresses;
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.MemberCalls;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.Addresses;
 import io.gossip.bus.internal.HttpRoute;
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.MemberCalls;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.Operation;
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;

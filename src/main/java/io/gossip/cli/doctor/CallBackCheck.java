@@ -2,7 +2,7 @@ package io.gossip.cli.doctor;
 
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.QuorumStatus;
+import io.gossip.member.internal.QuorumStatus;
 import io.gossip.remote.CalledBack;
 import io.gossip.remote.PeerProbe;
 

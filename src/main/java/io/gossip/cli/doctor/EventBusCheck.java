@@ -3,7 +3,7 @@ package io.gossip.cli.doctor;
 import io.gossip.health.Finding;
 import io.gossip.health.Severity;
 import io.gossip.member.HostAndPort;
-import io.gossip.member.SomeNames;
+import io.gossip.member.internal.SomeNames;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

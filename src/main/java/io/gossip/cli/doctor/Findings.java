@@ -1,7 +1,7 @@
 package io.gossip.cli.doctor;
 
 import io.gossip.cli.doctor.Finding.Verdict;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.gossip.cli.sim;
 
-import io.gossip.bus.TextFile;
 import io.gossip.cli.common.CommandFailed;
+import io.gossip.config.input.TextFile;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.sim.Outcome;
 import io.vertx.core.json.JsonObject;

@@ -1,6 +1,6 @@
 package io.gossip.cli.top;
 
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;

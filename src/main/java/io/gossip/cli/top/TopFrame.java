@@ -2,7 +2,7 @@ package io.gossip.cli.top;
 
 import io.gossip.cli.common.MemberTable;
 import io.gossip.health.Finding;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.ZoneOffset;

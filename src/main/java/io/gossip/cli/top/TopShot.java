@@ -2,7 +2,7 @@ package io.gossip.cli.top;
 
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.bus.VertxNode;
-import io.gossip.bus.internal.BusRequests;
-import io.gossip.bus.internal.ContextScheduler;
-import io.gossip.bus.internal.Drain;
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.assembly.BusRequests;
+import io.gossip.assembly.ContextScheduler;
+import io.gossip.assembly.Drain;
+import io.gossip.assembly.LocalMember;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.data.DataNode;
 import io.gossip.integration.cluster.data.PeerData;
 import io.gossip.integration.cluster.eventbus.BusAddress;

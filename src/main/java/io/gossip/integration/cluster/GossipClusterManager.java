@@ -1,10 +1,9 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.Monitoring;
-import io.gossip.bus.internal.Shutdown.PeerSteps;
-import io.gossip.bus.internal.Shutdown.Reason;
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.Monitoring;
+import io.gossip.assembly.Shutdown.PeerSteps;
+import io.gossip.assembly.Shutdown.Reason;
 import io.gossip.composition.Composition;
 import io.gossip.integration.cluster.config.ClusterVariables;
 import io.gossip.integration.cluster.config.ConfigFile;
@@ -16,6 +15,7 @@ import io.gossip.integration.cluster.eventbus.BusTls;
 import io.gossip.integration.cluster.eventbus.ContextualNodeListener;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.eventbus.NodeLookup;
+import io.gossip.isolation.Contexts;
 import io.gossip.isolation.Workers;
 import io.gossip.node.process.ProcessWatch;
 import io.vertx.core.Completable;

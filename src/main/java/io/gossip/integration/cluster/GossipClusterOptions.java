@@ -1,12 +1,12 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.bus.ConfigReader;
-import io.gossip.bus.JsonText;
-import io.gossip.bus.OptionRule;
 import io.gossip.config.MisplacedOptions;
 import io.gossip.config.SettingText;
 import io.gossip.config.UsedBy;
 import io.gossip.config.UsedBy.Part;
+import io.gossip.config.input.ConfigReader;
+import io.gossip.config.input.JsonText;
+import io.gossip.config.input.OptionRule;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;

@@ -1,11 +1,11 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.bus.Addresses;
+import io.gossip.assembly.LocalMember;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.Operation;
 import io.gossip.integration.cluster.data.DataNode;
 import io.gossip.integration.cluster.data.DataRequests;

@@ -1,9 +1,9 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.RequestPort;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.RequestPort;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.member.Bytes;
 import io.vertx.core.Context;

@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.bus.TextFile;
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
+import io.gossip.config.input.TextFile;
 import io.gossip.integration.cluster.replicated.DataDirectory;
 import io.gossip.integration.cluster.replicated.EngineVersion;
 import io.gossip.integration.cluster.replicated.SnapshotFormat;

@@ -1,6 +1,6 @@
 package io.gossip.integration.discovery;
 
-import io.gossip.bus.OptionRule;
+import io.gossip.config.input.OptionRule;
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;

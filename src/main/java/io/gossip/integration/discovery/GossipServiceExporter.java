@@ -1,12 +1,12 @@
 package io.gossip.integration.discovery;
 
 import io.gossip.bus.StateJson;
-import io.gossip.bus.internal.Contexts;
 import io.gossip.client.GossipClient;
 import io.gossip.client.MemberFollower;
 import io.gossip.client.MemberView;
 import io.gossip.client.Registration;
 import io.gossip.client.StateClient;
+import io.gossip.isolation.Contexts;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;

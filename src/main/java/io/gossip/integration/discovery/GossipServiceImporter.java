@@ -2,7 +2,7 @@ package io.gossip.integration.discovery;
 
 import io.gossip.client.GossipClient;
 import io.gossip.client.GroupFeed;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -1,6 +1,6 @@
 package io.gossip.integration.health;
 
-import io.gossip.bus.Addresses;
+import io.gossip.bus.internal.Addresses;
 import io.gossip.client.GossipClient;
 import io.gossip.client.MemberList;
 import io.gossip.member.Member;

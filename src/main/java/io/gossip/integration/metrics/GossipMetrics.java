@@ -1,8 +1,8 @@
 package io.gossip.integration.metrics;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.MetricValue;
+import io.gossip.bus.internal.Addresses;
 import io.gossip.client.GossipClient;
+import io.gossip.metrics.MetricValue;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;

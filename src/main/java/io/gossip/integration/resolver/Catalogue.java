@@ -1,11 +1,11 @@
 package io.gossip.integration.resolver;
 
-import io.gossip.bus.AvoidedShare;
 import io.gossip.client.GroupFollower;
 import io.gossip.client.ServicePorts;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.AvoidedShare;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

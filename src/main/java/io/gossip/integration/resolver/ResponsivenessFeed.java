@@ -1,8 +1,8 @@
 package io.gossip.integration.resolver;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.RoutingRequest;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.RoutingRequest;
 import io.vertx.core.Context;
 import java.util.List;
 import java.util.Map;

@@ -1,17 +1,17 @@
 package io.gossip.node.stats;
 
+import io.gossip.assembly.Monitoring;
+import io.gossip.assembly.OwnAbsence;
+import io.gossip.assembly.OwnAbsence.Return;
 import io.gossip.bus.internal.DataProblems;
-import io.gossip.bus.internal.Monitoring;
-import io.gossip.bus.internal.OwnAbsence;
-import io.gossip.bus.internal.OwnAbsence.Return;
 import io.gossip.bus.internal.Shortages;
 import io.gossip.calls.Absence;
-import io.gossip.member.Condition;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Condition;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
 import io.gossip.node.process.ProcessWatch;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.gossip.node.stats;
 
-import io.gossip.bus.ForeignTraffic;
+import io.gossip.bus.internal.ForeignTraffic;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.wire.DropReason;
 import io.vertx.core.json.JsonArray;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.gossip.node.stats;
 
 import io.gossip.bus.internal.Shortages;
-import io.gossip.member.Condition;
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Condition;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
 import io.gossip.node.process.ProcessWatch;
 import java.util.List;
 import java.util.Locale;

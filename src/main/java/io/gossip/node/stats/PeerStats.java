@@ -1,6 +1,6 @@
 package io.gossip.node.stats;
 
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.assembly.Monitoring;
 import io.gossip.member.MemberCounts;
 import io.gossip.message.Announcement;
 import io.gossip.peer.Peer;

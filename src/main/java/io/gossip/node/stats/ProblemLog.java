@@ -1,8 +1,8 @@
 package io.gossip.node.stats;
 
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Printable;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Printable;
+import io.gossip.member.internal.Problem;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

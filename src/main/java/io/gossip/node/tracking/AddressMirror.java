@@ -2,8 +2,8 @@ package io.gossip.node.tracking;
 
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;

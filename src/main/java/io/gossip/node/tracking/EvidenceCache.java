@@ -6,7 +6,7 @@ import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.gossip.node.tracking;
 
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
-import io.gossip.member.Printable;
-import io.gossip.member.SomeNames;
+import io.gossip.member.internal.Printable;
+import io.gossip.member.internal.SomeNames;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
 package io.gossip.node.transport;
 
 import io.gossip.isolation.Workers;
-import io.gossip.member.Condition;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Condition;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.Ping;
 import io.gossip.node.stats.MonotonicClock;

@@ -1,6 +1,6 @@
 package io.gossip.node.transport;
 
-import io.gossip.bus.internal.AlignedTimers;
+import io.gossip.isolation.AlignedTimers;
 import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;

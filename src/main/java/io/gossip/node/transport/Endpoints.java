@@ -1,10 +1,10 @@
 package io.gossip.node.transport;
 
+import io.gossip.assembly.MemberCalls;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
-import io.gossip.bus.internal.MemberCalls;
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.node.stats.Counters;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -2,8 +2,8 @@ package io.gossip.node.transport;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.Printable;
-import io.gossip.member.SomeNames;
+import io.gossip.member.internal.Printable;
+import io.gossip.member.internal.SomeNames;
 import io.gossip.message.Encoded;
 import io.gossip.node.stats.Counters;
 import io.gossip.peer.PacketRoutes;

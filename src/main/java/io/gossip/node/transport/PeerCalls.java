@@ -1,14 +1,14 @@
 package io.gossip.node.transport;
 
+import io.gossip.assembly.MemberCalls;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
-import io.gossip.bus.internal.MemberCalls;
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
+import io.gossip.member.internal.LimitExceeded;
 import io.gossip.node.stats.Counters;
 import io.gossip.node.stats.Faults;
 import io.gossip.wire.WireOptions;

@@ -1,8 +1,8 @@
 package io.gossip.node.transport;
 
+import io.gossip.assembly.MemberCalls;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
-import io.gossip.bus.internal.MemberCalls;
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

@@ -2,7 +2,7 @@ package io.gossip.protocol.context;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberState;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.message.Alive;
 import io.gossip.message.Announcement;
 import io.gossip.message.Announcement.Away;

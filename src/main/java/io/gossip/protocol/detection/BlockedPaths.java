@@ -2,7 +2,7 @@ package io.gossip.protocol.detection;
 
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.message.Announcement;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.IndirectPing;

@@ -4,7 +4,7 @@ import io.gossip.member.Bytes;
 import io.gossip.member.Evidence.Attempt;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
 import io.gossip.message.Announcement.RefusalAsked;

@@ -1,6 +1,6 @@
 package io.gossip.protocol.detection;
 
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.message.Announcement;
 import io.gossip.message.Ping;
 import io.gossip.protocol.Effects;

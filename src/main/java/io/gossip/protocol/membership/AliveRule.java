@@ -6,12 +6,12 @@ import static io.gossip.member.MemberState.LEFT;
 import static io.gossip.member.MemberState.SUSPECT;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.EventReasons;
 import io.gossip.member.Evidence;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.EventReasons;
+import io.gossip.member.internal.Newest;
 import io.gossip.message.Alive;
 import io.gossip.message.Dead;
 import io.gossip.message.GossipMessage;

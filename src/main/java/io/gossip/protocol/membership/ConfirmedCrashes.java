@@ -2,7 +2,7 @@ package io.gossip.protocol.membership;
 
 import io.gossip.member.Evidence;
 import io.gossip.member.Evidence.Attempt;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.message.Announcement;
 import io.gossip.message.Announcement.RefusalSeen;
 import io.gossip.message.Dead;

@@ -2,7 +2,7 @@ package io.gossip.protocol.membership;
 
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.message.Announcement;
 import io.gossip.message.Ping;
 import io.gossip.protocol.Effects;

@@ -1,9 +1,9 @@
 package io.gossip.protocol.membership;
 
-import io.gossip.member.EventReasons;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEventType;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.EventReasons;
+import io.gossip.member.internal.Newest;
 import io.gossip.message.Alive;
 import io.gossip.message.Announcement;
 import io.gossip.message.Run;

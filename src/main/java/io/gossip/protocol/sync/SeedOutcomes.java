@@ -1,7 +1,7 @@
 package io.gossip.protocol.sync;
 
 import io.gossip.member.MemberAddress;
-import io.gossip.member.SomeNames;
+import io.gossip.member.internal.SomeNames;
 import io.gossip.protocol.StreamFailure;
 import java.util.ArrayList;
 import java.util.HashMap;

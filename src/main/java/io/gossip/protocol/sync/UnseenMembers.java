@@ -1,10 +1,10 @@
 package io.gossip.protocol.sync;
 
-import io.gossip.member.EventReasons;
 import io.gossip.member.Evidence;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.member.internal.EventReasons;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.NodeState;
 import io.gossip.message.PushPull;

@@ -1,7 +1,7 @@
 package io.gossip.protocol.table;
 
 import io.gossip.member.MemberAddress;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import java.util.Map;
 
 /**

@@ -1,7 +1,7 @@
 package io.gossip.raft.data;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.raft.data.MapStore.Entry;
 import io.gossip.raft.model.ByteReader;
 import io.gossip.raft.model.ByteWriter;

@@ -1,7 +1,7 @@
 package io.gossip.raft.message;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.raft.model.ByteWriter;
 import io.gossip.raft.model.Host;
 import io.gossip.raft.model.Operation.Caller;

@@ -1,6 +1,6 @@
 package io.gossip.storage.file;
 
-import io.gossip.bus.AuditEntry;
+import io.gossip.bus.internal.AuditEntry;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

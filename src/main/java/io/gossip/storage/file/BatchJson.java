@@ -1,9 +1,9 @@
 package io.gossip.storage.file;
 
-import io.gossip.bus.Disagreement;
-import io.gossip.bus.HistoryNote;
-import io.gossip.bus.MemberJson;
 import io.gossip.bus.StateJson;
+import io.gossip.bus.internal.Disagreement;
+import io.gossip.bus.internal.MemberJson;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;

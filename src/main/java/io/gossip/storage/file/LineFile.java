@@ -1,7 +1,7 @@
 package io.gossip.storage.file;
 
-import io.gossip.bus.SecretFile;
-import io.gossip.bus.TextFile;
+import io.gossip.config.input.SecretFile;
+import io.gossip.config.input.TextFile;
 import io.gossip.storage.store.HeldFile;
 import io.gossip.storage.store.NotOurs;
 import java.io.ByteArrayOutputStream;

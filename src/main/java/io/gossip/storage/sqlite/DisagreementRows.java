@@ -1,6 +1,6 @@
 package io.gossip.storage.sqlite;
 
-import io.gossip.bus.Disagreement;
+import io.gossip.bus.internal.Disagreement;
 import io.vertx.sqlclient.Tuple;
 import java.util.Objects;
 

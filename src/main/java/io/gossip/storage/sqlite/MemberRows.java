@@ -1,7 +1,7 @@
 package io.gossip.storage.sqlite;
 
-import io.gossip.bus.EvidenceJson;
-import io.gossip.bus.MemberJson;
+import io.gossip.bus.internal.EvidenceJson;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;

@@ -1,6 +1,6 @@
 package io.gossip.storage.sqlite;
 
-import io.gossip.bus.HistoryNote;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.storage.store.StoredJson;
 import io.vertx.core.json.JsonArray;

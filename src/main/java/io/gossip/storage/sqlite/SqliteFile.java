@@ -1,6 +1,6 @@
 package io.gossip.storage.sqlite;
 
-import io.gossip.bus.SecretFile;
+import io.gossip.config.input.SecretFile;
 import io.gossip.storage.store.Aside;
 import io.gossip.storage.store.FileGuard;
 import io.gossip.storage.store.FileOwner;

@@ -1,6 +1,6 @@
 package io.gossip.storage.sqlite;
 
-import io.gossip.bus.internal.Contexts;
+import io.gossip.isolation.Contexts;
 import io.gossip.isolation.PrivateVertx;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

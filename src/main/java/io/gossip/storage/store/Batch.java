@@ -1,7 +1,7 @@
 package io.gossip.storage.store;
 
-import io.gossip.bus.Disagreement;
-import io.gossip.bus.HistoryNote;
+import io.gossip.bus.internal.Disagreement;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gossip.storage.store;
 
-import io.gossip.bus.SecretFile;
-import io.gossip.bus.TextFile;
+import io.gossip.config.input.SecretFile;
+import io.gossip.config.input.TextFile;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.FileSystemException;

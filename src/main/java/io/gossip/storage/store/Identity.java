@@ -1,7 +1,7 @@
 package io.gossip.storage.store;
 
 import io.gossip.bus.FailureCode;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import java.util.Optional;
 
 /**

@@ -1,9 +1,9 @@
 package io.gossip.storage.store;
 
-import io.gossip.bus.AuditEntry;
-import io.gossip.bus.Disagreement;
-import io.gossip.bus.HistoryNote;
-import io.gossip.bus.internal.HistoryStart;
+import io.gossip.bus.internal.AuditEntry;
+import io.gossip.bus.internal.Disagreement;
+import io.gossip.health.history.HistoryNote;
+import io.gossip.health.history.HistoryStart;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;

@@ -1,7 +1,7 @@
 package io.gossip.web.api;
 
-import io.gossip.bus.MemberJson;
-import io.gossip.bus.internal.HistoryStart;
+import io.gossip.bus.internal.MemberJson;
+import io.gossip.health.history.HistoryStart;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.MemberEvent;
 import java.util.ArrayList;

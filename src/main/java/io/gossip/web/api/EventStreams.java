@@ -1,6 +1,6 @@
 package io.gossip.web.api;
 
-import io.gossip.bus.internal.AlignedTimers;
+import io.gossip.isolation.AlignedTimers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,15 +1,15 @@
 package io.gossip.web.api;
 
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.Film;
-import io.gossip.bus.FilmRequest;
-import io.gossip.bus.HistoryNote;
-import io.gossip.bus.MemberJson;
 import io.gossip.bus.Why;
-import io.gossip.bus.internal.BeforeFilm;
-import io.gossip.bus.internal.HistoryStart;
+import io.gossip.bus.internal.Film;
+import io.gossip.bus.internal.FilmRequest;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.health.HealthTimeline;
 import io.gossip.health.History;
+import io.gossip.health.history.BeforeFilm;
+import io.gossip.health.history.HistoryNote;
+import io.gossip.health.history.HistoryStart;
 import io.gossip.isolation.Workers;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;

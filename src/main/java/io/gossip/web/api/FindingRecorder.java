@@ -1,13 +1,13 @@
 package io.gossip.web.api;
 
-import io.gossip.bus.HistoryNote;
-import io.gossip.bus.internal.AlignedTimers;
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.assembly.LocalMember;
 import io.gossip.bus.internal.PeerStatus;
 import io.gossip.health.FindingChanges;
 import io.gossip.health.Health;
 import io.gossip.health.HealthSchedule;
+import io.gossip.health.history.HistoryNote;
+import io.gossip.isolation.AlignedTimers;
+import io.gossip.isolation.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

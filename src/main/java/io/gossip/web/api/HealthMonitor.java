@@ -1,16 +1,16 @@
 package io.gossip.web.api;
 
-import io.gossip.bus.HistoryNote;
-import io.gossip.bus.MemberJson;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.bus.internal.PeerStatus;
 import io.gossip.health.Finding;
 import io.gossip.health.Health;
 import io.gossip.health.Observation;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.isolation.Workers;
-import io.gossip.member.Condition;
 import io.gossip.member.Member;
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Condition;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

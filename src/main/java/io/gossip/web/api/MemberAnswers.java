@@ -1,7 +1,7 @@
 package io.gossip.web.api;
 
-import io.gossip.bus.internal.MemberCalls;
-import io.gossip.bus.internal.ServicesEndpoint;
+import io.gossip.assembly.MemberCalls;
+import io.gossip.assembly.ServicesEndpoint;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;

@@ -1,15 +1,15 @@
 package io.gossip.web.api;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.AuditEntry;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.FilmRequest;
-import io.gossip.bus.HistoryNote;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.WhyRequest;
-import io.gossip.bus.internal.BeforeFilm;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.AuditEntry;
+import io.gossip.bus.internal.FilmRequest;
 import io.gossip.bus.internal.HttpRoute;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.Operation;
+import io.gossip.health.history.BeforeFilm;
+import io.gossip.health.history.HistoryNote;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.eventbus.MessageConsumer;

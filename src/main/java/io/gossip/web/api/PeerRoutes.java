@@ -1,16 +1,16 @@
 package io.gossip.web.api;
 
-import io.gossip.bus.ConditionJson;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.MemberJson;
 import io.gossip.bus.Why;
 import io.gossip.bus.WhyRequest;
-import io.gossip.bus.internal.HistoryStart;
+import io.gossip.bus.internal.ConditionJson;
 import io.gossip.bus.internal.HttpRoute;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.bus.internal.Operation;
+import io.gossip.health.history.HistoryStart;
 import io.gossip.isolation.Workers;
-import io.gossip.member.Condition;
 import io.gossip.member.Member;
+import io.gossip.member.internal.Condition;
 import io.gossip.web.http.CoalescedResponses;
 import io.gossip.web.http.JsonResponse;
 import io.gossip.web.http.Problem;

@@ -1,6 +1,6 @@
 package io.gossip.web.api;
 
-import io.gossip.bus.MemberJson;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.bus.internal.Operation;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;

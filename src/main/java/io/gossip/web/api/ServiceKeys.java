@@ -1,8 +1,8 @@
 package io.gossip.web.api;
 
+import io.gossip.assembly.ServicesEndpoint;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.KeyedAnnouncement;
-import io.gossip.bus.internal.ServicesEndpoint;
 import io.gossip.member.Bytes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

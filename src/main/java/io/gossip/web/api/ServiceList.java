@@ -1,13 +1,13 @@
 package io.gossip.web.api;
 
-import io.gossip.bus.MemberJson;
 import io.gossip.bus.StateList;
 import io.gossip.bus.internal.KeyedAnnouncement;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.bus.internal.ProblemJson;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.member.Member;
-import io.gossip.member.Problem;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.Problem;
 import io.gossip.singleton.Marker;
 import io.gossip.singleton.Marker.Phase;
 import io.vertx.core.json.JsonArray;

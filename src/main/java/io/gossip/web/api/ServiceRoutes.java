@@ -1,10 +1,10 @@
 package io.gossip.web.api;
 
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.ServicesEndpoint;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.KeyedAnnouncement;
-import io.gossip.bus.internal.LocalMember;
 import io.gossip.bus.internal.Operation;
-import io.gossip.bus.internal.ServicesEndpoint;
 import io.gossip.isolation.UserJson;
 import io.gossip.isolation.Workers;
 import io.gossip.web.http.CoalescedResponses;

@@ -1,10 +1,10 @@
 package io.gossip.web.auth;
 
-import io.gossip.bus.AuditEntry;
-import io.gossip.bus.JsonText;
-import io.gossip.bus.OptionRule;
-import io.gossip.bus.TextFile;
+import io.gossip.bus.internal.AuditEntry;
 import io.gossip.bus.internal.HttpRoute;
+import io.gossip.config.input.JsonText;
+import io.gossip.config.input.OptionRule;
+import io.gossip.config.input.TextFile;
 import io.gossip.web.http.MountedRequest;
 import io.gossip.web.http.PathGuard;
 import io.gossip.web.http.Source;

@@ -1,9 +1,9 @@
 package io.gossip.web.auth;
 
-import io.gossip.bus.AuditEntry;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.FilmRequest;
 import io.gossip.bus.Recovery;
+import io.gossip.bus.internal.AuditEntry;
+import io.gossip.bus.internal.FilmRequest;
 import io.gossip.web.api.FilmRoute;
 import io.gossip.web.api.PeerRequests;
 import io.gossip.web.api.PeerRoutes;

@@ -1,8 +1,8 @@
 package io.gossip.web.auth;
 
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.JsonText;
-import io.gossip.bus.TextFile;
+import io.gossip.config.input.JsonText;
+import io.gossip.config.input.TextFile;
 import io.gossip.web.http.RequestBodies;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

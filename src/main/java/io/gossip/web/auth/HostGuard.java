@@ -1,6 +1,6 @@
 package io.gossip.web.auth;
 
-import io.gossip.bus.internal.Loopback;
+import io.gossip.config.input.Loopback;
 import io.gossip.web.WebOptions;
 import io.gossip.web.http.Problem;
 import io.gossip.web.http.Source;

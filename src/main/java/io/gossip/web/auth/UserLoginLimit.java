@@ -1,6 +1,6 @@
 package io.gossip.web.auth;
 
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import java.util.Map;
 
 /**

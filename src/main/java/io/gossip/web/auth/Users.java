@@ -1,6 +1,6 @@
 package io.gossip.web.auth;
 
-import io.gossip.bus.SecretFile;
+import io.gossip.config.input.SecretFile;
 import io.gossip.isolation.Workers;
 import io.gossip.web.PasswordHash;
 import io.vertx.core.Future;

@@ -1,6 +1,6 @@
 package io.gossip.web.auth;
 
-import io.gossip.bus.TextFile;
+import io.gossip.config.input.TextFile;
 import io.gossip.web.PasswordHash;
 import java.io.IOException;
 import java.nio.file.Files;

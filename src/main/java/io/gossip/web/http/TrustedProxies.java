@@ -1,7 +1,7 @@
 package io.gossip.web.http;
 
-import io.gossip.bus.OptionRule;
-import io.gossip.bus.internal.Loopback;
+import io.gossip.config.input.Loopback;
+import io.gossip.config.input.OptionRule;
 import io.netty.util.NetUtil;
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.gossip.web.metrics;
 
-import io.gossip.bus.AuditEntry;
+import io.gossip.bus.internal.AuditEntry;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

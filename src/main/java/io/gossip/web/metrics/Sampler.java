@@ -1,6 +1,6 @@
 package io.gossip.web.metrics;
 
-import io.gossip.bus.internal.AlignedTimers;
+import io.gossip.isolation.AlignedTimers;
 import io.gossip.web.api.PeerRequests;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

@@ -1,6 +1,6 @@
 package io.gossip.web.tls;
 
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.gossip.web.tls;
 
-import io.gossip.bus.TextFile;
+import io.gossip.config.input.TextFile;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;

@@ -2,6 +2,7 @@ package io.gossip.bus.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.assembly.Monitoring;
 import io.gossip.keyed.MinorityWait;
 import io.gossip.keyed.Standing;
 import java.util.function.Consumer;

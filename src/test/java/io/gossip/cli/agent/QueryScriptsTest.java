@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NeedsPosix;
 import io.gossip.Slow;
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

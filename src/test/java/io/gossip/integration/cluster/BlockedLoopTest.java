@@ -7,7 +7,7 @@ import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.internal.ProblemJson;
 import io.gossip.client.GossipClient;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

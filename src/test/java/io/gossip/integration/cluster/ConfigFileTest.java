@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.TextFile;
+import io.gossip.config.input.TextFile;
 import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.node.GossipOptions;
 import java.io.IOException;

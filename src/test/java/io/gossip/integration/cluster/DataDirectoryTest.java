@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NeedsPosix;
 import io.gossip.Slow;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.integration.cluster.replicated.SqliteDisk;
 import io.gossip.node.Waiting;
 import io.vertx.core.Future;

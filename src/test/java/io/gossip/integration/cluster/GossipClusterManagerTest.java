@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
-import io.gossip.bus.Addresses;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.QueryRequest;
 import io.gossip.bus.Schemas;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.client.GossipClient;
 import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.member.Bytes;

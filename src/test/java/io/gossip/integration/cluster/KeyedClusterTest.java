@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
-import io.gossip.bus.internal.KeyedStats;
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.assembly.KeyedStats;
+import io.gossip.assembly.LocalMember;
 import io.gossip.client.ActiveKey;
 import io.gossip.client.GossipClient;
 import io.gossip.client.KeyedOptions;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Addresses;
+import io.gossip.bus.internal.Addresses;
 import io.gossip.client.GossipClient;
 import io.gossip.client.Leadership;
 import io.gossip.client.Mandate;

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
-import io.gossip.bus.DirectRequest;
+import io.gossip.bus.internal.DirectRequest;
 import io.gossip.client.GossipClient;
 import io.gossip.client.KeyedInstance;
 import io.gossip.client.KeyedOptions;

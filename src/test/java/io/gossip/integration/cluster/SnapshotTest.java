@@ -10,9 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
-import io.gossip.bus.SnapshotRequest;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.SnapshotRequest;
 import io.gossip.cli.Console;
 import io.gossip.integration.cluster.replicated.Disks;
 import io.gossip.integration.cluster.replicated.SnapshotTransfers;

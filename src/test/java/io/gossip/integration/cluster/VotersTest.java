@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LocalHttp;
 import io.gossip.Slow;
-import io.gossip.bus.LocalBus;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.Vote;
 import io.gossip.bus.Why;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.client.GossipClient;
 import io.gossip.node.Waiting;
 import io.gossip.storage.StorageOptions;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gossip.Slow;
-import io.gossip.bus.RoutingRequest;
+import io.gossip.bus.internal.RoutingRequest;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;

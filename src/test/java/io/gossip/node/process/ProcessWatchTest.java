@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.gossip.Slow;
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.Monitoring;
-import io.gossip.bus.internal.Monitoring.Scope;
-import io.gossip.member.Problem;
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.Monitoring;
+import io.gossip.assembly.Monitoring.Scope;
+import io.gossip.member.internal.Problem;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;

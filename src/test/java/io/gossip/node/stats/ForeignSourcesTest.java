@@ -3,7 +3,7 @@ package io.gossip.node.stats;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.ForeignTraffic;
+import io.gossip.bus.internal.ForeignTraffic;
 import io.gossip.member.MemberAddress;
 import io.gossip.wire.DropReason;
 import io.vertx.core.json.JsonObject;

@@ -2,8 +2,8 @@ package io.gossip.node.stats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

@@ -2,19 +2,19 @@ package io.gossip.node.stats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.assembly.Monitoring;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.SampleMembers;
 import io.gossip.bus.SharedDataConflict;
-import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.internal.DataReport;
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.SharedDataEvent;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.member.QuorumStatus;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
+import io.gossip.member.internal.QuorumStatus;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

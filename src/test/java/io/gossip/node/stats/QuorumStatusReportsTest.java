@@ -2,10 +2,10 @@ package io.gossip.node.stats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.assembly.Monitoring;
 import io.gossip.bus.QuorumLoss;
-import io.gossip.bus.VertxNode;
 import io.gossip.bus.internal.DataProblems;
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.calls.CallKind;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
@@ -17,9 +17,9 @@ import io.gossip.member.MemberDetails;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.member.QuorumStatus;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
+import io.gossip.member.internal.QuorumStatus;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;

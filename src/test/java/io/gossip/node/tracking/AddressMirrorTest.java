@@ -11,7 +11,7 @@ import io.gossip.bus.Schemas;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.BuildInfo;
+import io.gossip.assembly.BuildInfo;
 import io.gossip.bus.PeerReads;
 import io.gossip.bus.Schemas;
 import io.gossip.member.Bytes;

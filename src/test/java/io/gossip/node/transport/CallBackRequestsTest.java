@@ -2,7 +2,7 @@ package io.gossip.node.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.member.QuorumStatus;
+import io.gossip.member.internal.QuorumStatus;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
 import io.gossip.message.Ping;

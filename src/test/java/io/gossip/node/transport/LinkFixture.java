@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.QuorumStatus;
+import io.gossip.member.internal.QuorumStatus;
 import io.gossip.message.GossipMessage;
 import io.gossip.node.stats.Counters;
 import io.gossip.node.stats.ForeignSources;

@@ -3,8 +3,8 @@ package io.gossip.node.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gossip.assembly.MemberCalls;
 import io.gossip.bus.NotDeliveredException;
-import io.gossip.bus.internal.MemberCalls;
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.QuorumStatus;
+import io.gossip.member.internal.QuorumStatus;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
 import io.gossip.message.GossipMessage;

@@ -7,7 +7,7 @@ import io.gossip.Slow;
 import io.gossip.SpeedLimits;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.QuorumStatus;
+import io.gossip.member.internal.QuorumStatus;
 import io.gossip.message.GossipMessage;
 import io.gossip.message.PushPull;
 import io.gossip.message.UserMessage;

@@ -2,7 +2,7 @@ package io.gossip.node.transport;
 
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.member.QuorumStatus;
+import io.gossip.member.internal.QuorumStatus;
 import io.gossip.message.Ack;
 import io.gossip.message.Announcement;
 import io.gossip.message.GossipMessage;

@@ -4,7 +4,7 @@ import static io.gossip.Futures.await;
 import static io.gossip.bus.SampleMembers.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.bus.HistoryNote;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberCounts;

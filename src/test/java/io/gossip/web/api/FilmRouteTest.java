@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.Film;
-import io.gossip.bus.FilmRequest;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.MemberJson;
 import io.gossip.bus.PeerReads;
 import io.gossip.bus.Schemas;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.Film;
+import io.gossip.bus.internal.FilmRequest;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.client.GossipClient;
 import io.gossip.member.Evidence;
 import io.gossip.member.MemberCounts;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Addresses;
 import io.gossip.bus.Schemas;
+import io.gossip.bus.internal.Addresses;
 import io.gossip.cli.Console;
 import io.gossip.member.MemberState;
 import io.gossip.node.GossipVerticle;

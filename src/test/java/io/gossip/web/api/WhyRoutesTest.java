@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.Requests;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.WhyRequest;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.Requests;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.web.FakePeer;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.member.MemberState;
 import io.gossip.web.FakePeer;
 import io.gossip.web.Site;

@@ -3,8 +3,8 @@ package io.gossip.web.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.MemberJson;
 import io.gossip.bus.SampleMembers;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.health.Finding;
 import io.gossip.health.Severity;
 import io.gossip.member.Member;

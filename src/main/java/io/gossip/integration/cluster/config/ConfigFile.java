@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.config;
 
-import io.gossip.bus.ConfigReader;
 import io.gossip.config.SettingLayers;
+import io.gossip.config.input.ConfigReader;
 import io.gossip.integration.cluster.ClusteredBusOptions;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.vertx.core.json.JsonObject;

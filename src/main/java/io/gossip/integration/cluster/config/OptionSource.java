@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.config;
 
-import io.gossip.bus.OptionRule;
-import io.gossip.member.Printable;
+import io.gossip.config.input.OptionRule;
+import io.gossip.member.internal.Printable;
 import io.gossip.node.GossipOptions;
 import java.util.List;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster.config;
 
-import io.gossip.bus.ConfigReader;
+import io.gossip.config.input.ConfigReader;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.json.JsonObject;

@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.data;
 
-import io.gossip.bus.VertxNode;
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.assembly.Monitoring;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.member.MemberAddress;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.data;
 
-import io.gossip.bus.OptionRule;
 import io.gossip.config.UsedBy.Part;
+import io.gossip.config.input.OptionRule;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.replicated.EngineVersion;
 import io.gossip.raft.model.Limits;

@@ -1,9 +1,9 @@
 package io.gossip.integration.cluster.data;
 
-import io.gossip.bus.Addresses;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LocalBus;
+import io.gossip.bus.internal.Addresses;
 import io.gossip.bus.internal.KeyedRosters;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.keyed.Scheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

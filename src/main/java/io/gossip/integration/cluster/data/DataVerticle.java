@@ -1,13 +1,13 @@
 package io.gossip.integration.cluster.data;
 
-import io.gossip.bus.LocalBus;
-import io.gossip.bus.internal.Contexts;
-import io.gossip.bus.internal.LocalMember;
-import io.gossip.bus.internal.MemberData;
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.MemberData;
+import io.gossip.bus.internal.LocalBus;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.eventbus.ClusterNodes;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
+import io.gossip.isolation.Contexts;
 import io.gossip.node.NodeListener;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;

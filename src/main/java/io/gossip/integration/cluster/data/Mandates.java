@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.data;
 
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.LeadRequest;
+import io.gossip.bus.internal.LeadRequest;
 import io.gossip.integration.cluster.FencedLock;
 import io.gossip.keyed.Scheduler;
 import io.gossip.singleton.Answer;

@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster.data;
 
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.assembly.LocalMember;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.integration.cluster.eventbus.ClusterNodes;

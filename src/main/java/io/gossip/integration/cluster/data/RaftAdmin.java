@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.data;
 
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.SnapshotRequest;
+import io.gossip.bus.internal.SnapshotRequest;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.integration.cluster.replicated.RaftAgreement;
 import io.gossip.integration.cluster.replicated.RaftHost;

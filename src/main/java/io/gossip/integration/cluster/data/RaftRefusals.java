@@ -1,8 +1,8 @@
 package io.gossip.integration.cluster.data;
 
-import io.gossip.bus.ClusterMessage;
-import io.gossip.bus.JsonEnvelope;
 import io.gossip.bus.MessageHeard;
+import io.gossip.bus.internal.ClusterMessage;
+import io.gossip.bus.internal.JsonEnvelope;
 import io.gossip.integration.cluster.replicated.RaftPeer;
 import io.gossip.member.MemberEvent;
 import io.gossip.node.NodeListener;

@@ -1,9 +1,9 @@
 package io.gossip.integration.cluster.data;
 
-import static io.gossip.bus.ClusterStatus.list;
-import static io.gossip.bus.ClusterStatus.named;
+import static io.gossip.bus.internal.ClusterStatus.list;
+import static io.gossip.bus.internal.ClusterStatus.named;
 
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.raft.Consensus;
 import io.gossip.raft.data.Inventory;

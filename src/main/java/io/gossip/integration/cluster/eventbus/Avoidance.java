@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.AvoidedShare;
+import io.gossip.member.internal.AvoidedShare;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.gossip.integration.cluster.eventbus;
 
 import io.gossip.calls.CallRecorder;
 import io.gossip.integration.cluster.eventbus.BusReadiness.Status;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,15 +1,15 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.VertxNode;
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.assembly.Monitoring;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
-import io.gossip.member.Printable;
-import io.gossip.member.Problem;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.Printable;
+import io.gossip.member.internal.Problem;
 import io.gossip.node.NodeListener;
 import io.gossip.node.process.ProcessWatch;
 import io.vertx.core.Future;

@@ -1,12 +1,12 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.Registrations;
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.Registrations;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
-import io.gossip.member.Newest;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.Newest;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.NodeListener;
 import io.vertx.core.spi.cluster.RegistrationInfo;

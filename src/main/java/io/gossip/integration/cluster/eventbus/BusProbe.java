@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.internal.LateMessages;
 import io.gossip.isolation.JsonFormat;
+import io.gossip.isolation.LateMessages;
 import io.gossip.member.Bytes;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

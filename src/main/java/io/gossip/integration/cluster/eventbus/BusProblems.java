@@ -1,10 +1,10 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.eventbus.Diagnosis.Cause;
-import io.gossip.member.Condition;
-import io.gossip.member.Problem;
-import io.gossip.member.SomeNames;
+import io.gossip.member.internal.Condition;
+import io.gossip.member.internal.Problem;
+import io.gossip.member.internal.SomeNames;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.OptionRule;
-import io.gossip.bus.internal.Loopback;
+import io.gossip.config.input.Loopback;
+import io.gossip.config.input.OptionRule;
 import io.gossip.integration.cluster.ClusteredBusOptions;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.node.GossipOptions;

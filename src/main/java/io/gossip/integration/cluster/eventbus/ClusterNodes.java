@@ -1,15 +1,15 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.member.Bytes;
-import io.gossip.member.EventReasons;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.member.Newest;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.EventReasons;
+import io.gossip.member.internal.Newest;
 import io.gossip.node.NodeListener;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.eventbus;
 
 import io.gossip.integration.cluster.eventbus.Diagnosis.Cause;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

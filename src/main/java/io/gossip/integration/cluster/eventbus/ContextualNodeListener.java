@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.internal.Contexts;
+import io.gossip.isolation.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.spi.cluster.NodeListener;
 

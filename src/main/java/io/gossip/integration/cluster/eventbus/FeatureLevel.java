@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 

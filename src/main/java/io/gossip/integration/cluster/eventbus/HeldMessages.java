@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.internal.Contexts;
-import io.gossip.member.Printable;
+import io.gossip.isolation.Contexts;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.Context;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

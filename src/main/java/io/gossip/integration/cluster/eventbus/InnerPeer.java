@@ -1,15 +1,15 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.Addresses;
-import io.gossip.bus.RecoverRequest;
+import io.gossip.assembly.LocalMember;
 import io.gossip.bus.Recovery;
-import io.gossip.bus.VertxNode;
-import io.gossip.bus.internal.LocalMember;
+import io.gossip.bus.internal.Addresses;
+import io.gossip.bus.internal.RecoverRequest;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
-import io.gossip.member.Printable;
+import io.gossip.member.internal.Printable;
 import io.gossip.node.DeployedPeer;
 import io.gossip.node.ExtendedPeer;
 import io.gossip.node.GossipNode;

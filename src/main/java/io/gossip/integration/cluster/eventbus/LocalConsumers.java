@@ -1,8 +1,8 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.internal.BusRequests;
-import io.gossip.bus.internal.Drain;
-import io.gossip.member.Printable;
+import io.gossip.assembly.BusRequests;
+import io.gossip.assembly.Drain;
+import io.gossip.member.internal.Printable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.VertxNode;
-import io.gossip.member.Newest;
+import io.gossip.bus.internal.VertxNode;
+import io.gossip.member.internal.Newest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.Registrations;
+import io.gossip.bus.internal.Registrations;
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -2,7 +2,7 @@ package io.gossip.integration.cluster.eventbus;
 
 import static java.util.stream.Collectors.toSet;
 
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.member.MemberEvent;
 import io.gossip.node.NodeListener;
 import io.vertx.core.Future;

@@ -1,13 +1,13 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.keyed.Scheduler;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
-import io.gossip.member.Printable;
 import io.gossip.member.StateEntry;
+import io.gossip.member.internal.Printable;
 import io.gossip.node.NodeListener;
 import io.gossip.singleton.Marker;
 import io.vertx.core.json.JsonArray;

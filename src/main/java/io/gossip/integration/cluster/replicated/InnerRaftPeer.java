@@ -1,8 +1,8 @@
 package io.gossip.integration.cluster.replicated;
 
-import io.gossip.bus.RecoverRequest;
+import io.gossip.assembly.Monitoring;
 import io.gossip.bus.Recovery;
-import io.gossip.bus.internal.Monitoring;
+import io.gossip.bus.internal.RecoverRequest;
 import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.isolation.Workers;
 import io.gossip.keyed.SeedSearch;

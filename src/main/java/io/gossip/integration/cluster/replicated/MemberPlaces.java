@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.replicated;
 
 import io.gossip.member.Member;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.gossip.raft.model.Place;
 import java.util.Map;
 

@@ -1,10 +1,10 @@
 package io.gossip.integration.cluster.replicated;
 
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.eventbus.ClusterNodes;
 import io.gossip.integration.cluster.eventbus.FeatureLevel;
-import io.gossip.member.PeerProblems;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.PeerProblems;
+import io.gossip.member.internal.Problem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

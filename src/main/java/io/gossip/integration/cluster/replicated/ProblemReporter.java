@@ -1,12 +1,12 @@
 package io.gossip.integration.cluster.replicated;
 
+import io.gossip.assembly.Monitoring;
+import io.gossip.assembly.Monitoring.Scope;
+import io.gossip.assembly.PublishedReport;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.DataReport;
-import io.gossip.bus.internal.Monitoring;
-import io.gossip.bus.internal.Monitoring.Scope;
-import io.gossip.bus.internal.PublishedReport;
 import io.gossip.integration.cluster.calls.ObservedCalls;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.gossip.raft.Consensus;
 import java.util.List;
 import java.util.Set;

@@ -1,14 +1,14 @@
 package io.gossip.integration.cluster.replicated;
 
+import io.gossip.assembly.PublishedReport;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.QuorumLoss;
-import io.gossip.bus.RecoverRequest;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.SharedDataConflict;
-import io.gossip.bus.SharedDataEvent;
 import io.gossip.bus.StateJson;
-import io.gossip.bus.internal.PublishedReport;
-import io.gossip.member.Newest;
+import io.gossip.bus.internal.RecoverRequest;
+import io.gossip.bus.internal.SharedDataEvent;
+import io.gossip.member.internal.Newest;
 import io.gossip.raft.Consensus;
 import io.gossip.raft.model.DataConflict;
 import io.gossip.raft.model.Group;

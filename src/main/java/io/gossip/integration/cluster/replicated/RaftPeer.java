@@ -1,8 +1,8 @@
 package io.gossip.integration.cluster.replicated;
 
-import io.gossip.bus.RecoverRequest;
+import io.gossip.assembly.PublishedReport;
 import io.gossip.bus.Recovery;
-import io.gossip.bus.internal.PublishedReport;
+import io.gossip.bus.internal.RecoverRequest;
 import io.gossip.keyed.SeedSearch;
 import io.gossip.member.Bytes;
 import io.gossip.raft.model.ByteWriter;

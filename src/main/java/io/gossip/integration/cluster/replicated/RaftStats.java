@@ -2,7 +2,7 @@ package io.gossip.integration.cluster.replicated;
 
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.SharedDataConflict;
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.raft.Consensus;
 import io.gossip.raft.ConsensusStatus;
 import io.gossip.raft.data.Inventory;

@@ -1,9 +1,9 @@
 package io.gossip.integration.cluster.replicated;
 
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
-import io.gossip.member.Newest;
+import io.gossip.member.internal.Newest;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.HashMap;

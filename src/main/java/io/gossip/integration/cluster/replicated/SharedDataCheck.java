@@ -4,7 +4,7 @@ import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.DataReport;
 import io.gossip.integration.cluster.calls.DataCalls;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.gossip.raft.ConsensusStatus;
 import io.gossip.raft.data.Inventory;
 import io.gossip.raft.model.DataConflict;

@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.replicated;
 
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.SnapshotRequest;
+import io.gossip.bus.internal.SnapshotRequest;
 import io.gossip.raft.data.Backup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster.replicated;
 
-import io.gossip.bus.SecretFile;
+import io.gossip.config.input.SecretFile;
 import io.gossip.member.Bytes;
 import io.gossip.node.stats.Histogram;
 import io.gossip.raft.store.Disk;

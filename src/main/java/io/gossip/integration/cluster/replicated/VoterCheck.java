@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.replicated;
 
 import io.gossip.bus.internal.DataProblems;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import io.gossip.raft.ConsensusStatus;
 import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Host;

@@ -2,7 +2,7 @@ package io.gossip.integration.cluster.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.bus.LeadRequest;
+import io.gossip.bus.internal.LeadRequest;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.FencedLock;
 import io.vertx.core.Future;

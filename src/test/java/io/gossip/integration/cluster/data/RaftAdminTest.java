@@ -2,7 +2,7 @@ package io.gossip.integration.cluster.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.bus.SnapshotRequest;
+import io.gossip.bus.internal.SnapshotRequest;
 import io.gossip.integration.cluster.PostgresAgreement;
 import io.gossip.node.SharedDataAdmin;
 import io.vertx.core.Vertx;

@@ -8,7 +8,7 @@ import io.gossip.LongSimulation;
 import io.gossip.calls.CallRecorder;
 import io.gossip.integration.cluster.eventbus.BusReadiness.Status;
 import io.gossip.integration.cluster.eventbus.Diagnosis.Cause;
-import io.gossip.member.Problem;
+import io.gossip.member.internal.Problem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

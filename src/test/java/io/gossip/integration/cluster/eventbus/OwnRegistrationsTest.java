@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.Registrations;
+import io.gossip.bus.internal.Registrations;
 import io.gossip.member.Bytes;
-import io.gossip.member.LimitExceeded;
+import io.gossip.member.internal.LimitExceeded;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

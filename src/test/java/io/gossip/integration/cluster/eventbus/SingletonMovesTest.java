@@ -2,9 +2,9 @@ package io.gossip.integration.cluster.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.bus.Registrations;
 import io.gossip.bus.SampleMembers;
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.Registrations;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.config.Logged;
 import io.gossip.keyed.Scheduler;
 import io.gossip.member.Bytes;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.VertxNode;
+import io.gossip.bus.internal.VertxNode;
 import io.gossip.member.Bytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,63 @@
+package io.gossip.assembly;
+
+import io.gossip.keyed.Conditions;
+import io.gossip.keyed.KeyedEndpoint;
+import io.gossip.keyed.KeyedMember;
+import io.gossip.keyed.Settings;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A snapshot of one keyed service on this member, at most one tick old.
+ *
+ * @param state idle (it only sends), joining, serving or draining
+ * @param token the fencing token of new instances; 0 unless the service is exclusive
+ * @param waitingRequests the requests that wait here for their keys
+ * @param pendingRequests the requests made here that have not ended
+ * @param members the members that own keys, sorted by name
+ * @param counters by the lower-case names of {@link io.gossip.keyed.KeyedCounter}
+ */
+@NullMarked
+public record KeyedStats(
+    String service,
+    String state,
+    boolean exclusive,
+    long token,
+    int activeKeys,
+    int maxActiveKeys,
+    int waitingRequests,
+    int pendingRequests,
+    List<String> members,
+    Conditions conditions,
+    Map<String, Long> counters) {
+
+  /** Returns the services that a member serves or sends to, by name. Thread-safe. */
+  public static List<KeyedStats> of(LocalMember member) {
+    return member.services().stream()
+        .flatMap(services -> services.keyed.values().stream())
+        .map(LocalServices.Keyed::stats)
+        .sorted(Comparator.comparing(KeyedStats::service))
+        .toList();
+  }
+
+  /** Takes a snapshot, on the endpoint's thread. */
+  public static KeyedStats of(String service, KeyedMember member) {
+    KeyedEndpoint endpoint = member.endpoint();
+    Settings settings = member.settings();
+    return new KeyedStats(
+        service,
+        endpoint.status().phase().name().toLowerCase(Locale.ROOT),
+        settings.exclusive(),
+        endpoint.token(),
+        endpoint.activeKeys(),
+        settings.maxActiveKeys(),
+        endpoint.waitingRequests(),
+        endpoint.pendingRequests(),
+        endpoint.servers(),
+        member.conditions(),
+        endpoint.counters());
+  }
+}

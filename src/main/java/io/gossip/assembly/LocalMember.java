@@ -1,0 +1,260 @@
+package io.gossip.assembly;
+
+import io.gossip.assembly.Shutdown.PeerSteps;
+import io.gossip.assembly.Shutdown.Reason;
+import io.gossip.bus.internal.PeerStatus;
+import io.gossip.isolation.Contexts;
+import io.gossip.keyed.Arrival;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.LocalMap;
+import io.vertx.core.shareddata.Shareable;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the layers of one member meet: its peer, calls, services, shared data and monitoring. It
+ * outlasts redeployments of the peer. Look it up for each use, because a relay can connect a Vert.x
+ * instance to another member. Thread-safe.
+ */
+@NullMarked
+public final class LocalMember implements Shareable {
+  private record Peer(AttachedPeer attached, Promise<Void> ended) {}
+
+  private final Monitoring monitoring = new Monitoring();
+  private final KeyChanges keyChanges = new KeyChanges();
+  private final DeliveryHolds deliveryHolds = new DeliveryHolds();
+  private final Map<Vertx, LocalServices> services = new ConcurrentHashMap<>();
+  private final Map<Vertx, Supplier<JsonObject>> stores = new ConcurrentHashMap<>();
+  private final AtomicReference<@Nullable Peer> peer = new AtomicReference<>();
+  private final AtomicReference<@Nullable MemberCalls> calls = new AtomicReference<>();
+  private final AtomicReference<@Nullable MemberData> data = new AtomicReference<>();
+  private final AtomicReference<@Nullable Context> application = new AtomicReference<>();
+  private volatile @Nullable MemberCalls fakeCalls;
+  private volatile boolean node;
+  private volatile boolean sharesData;
+
+  public LocalMember() {
+    monitoring.sections().add(stats -> ServiceStats.addTo(stats, this));
+  }
+
+  /** Returns the member with this address prefix, whether or not its peer is deployed. */
+  public static LocalMember of(Vertx vertx, String prefix) {
+    return registry(vertx).computeIfAbsent(prefix, first -> new LocalMember());
+  }
+
+  /** Returns the services of a Vert.x instance, which stay the same if its member changes. */
+  public static LocalServices servicesIn(Vertx vertx, String prefix) {
+    LocalServices known = of(vertx, prefix).services.get(vertx);
+    return known == null ? addServices(vertx, prefix) : known;
+  }
+
+  private static synchronized LocalServices addServices(Vertx vertx, String prefix) {
+    return of(vertx, prefix).services.computeIfAbsent(vertx, LocalMember::createServices);
+  }
+
+  private static LocalServices createServices(Vertx vertx) {
+    LocalServices created = new LocalServices(vertx);
+    PeerSteps none = new PeerSteps(Future::succeededFuture);
+    Contexts.onClose(vertx, () -> LocalShutdown.run(vertx, Reason.CLOSE, List.of(created), none));
+    return created;
+  }
+
+  /** Becomes the member of a Vert.x instance, and takes over the services of that instance. */
+  public void registerIn(Vertx vertx, String prefix) {
+    synchronized (LocalMember.class) {
+      LocalMember previous = registry(vertx).put(prefix, this);
+      if (previous != null && !previous.equals(this)) {
+        services.computeIfAbsent(vertx, previous.services::remove);
+      }
+    }
+  }
+
+  /** Leaves the services of a Vert.x instance to a new member, which has no peer yet. */
+  public void withdrawFrom(Vertx vertx, String prefix) {
+    if (equals(registry(vertx).get(prefix))) {
+      new LocalMember().registerIn(vertx, prefix);
+      keyChanges.abandon(vertx);
+    }
+  }
+
+  private static LocalMap<String, LocalMember> registry(Vertx vertx) {
+    return vertx.sharedData().getLocalMap(LocalMember.class.getName());
+  }
+
+  public Monitoring monitoring() {
+    return monitoring;
+  }
+
+  public KeyChanges keyChanges() {
+    return keyChanges;
+  }
+
+  public DeliveryHolds deliveryHolds() {
+    return deliveryHolds;
+  }
+
+  /** Returns a live view of the services in all Vert.x instances. */
+  Collection<LocalServices> services() {
+    return services.values();
+  }
+
+  /** Returns the calls to other members, or null if no peer is deployed. */
+  public @Nullable MemberCalls calls() {
+    return calls.get();
+  }
+
+  /** Sets the {@link #calls}, and returns an action that withdraws them. */
+  public Runnable useCalls(MemberCalls offered) {
+    calls.set(offered);
+    return () -> calls.compareAndSet(offered, null);
+  }
+
+  /**
+   * Returns a context of the Vert.x instance whose handlers take this member's direct requests, or
+   * null if they go to the peer's own event bus.
+   */
+  public @Nullable Context application() {
+    return application.get();
+  }
+
+  /** Sets the {@link #application}, and returns an action that withdraws it. */
+  public Runnable useApplication(Context offered) {
+    application.set(offered);
+    return () -> application.compareAndSet(offered, null);
+  }
+
+  /** Returns the shared data of a member that no cluster manager runs; empty if it has none. */
+  public Optional<MemberData> data() {
+    return Optional.ofNullable(data.get());
+  }
+
+  /** Sets the {@link #data}, and returns an action that withdraws it. */
+  public Runnable useData(MemberData offered) {
+    data.set(offered);
+    return () -> data.compareAndSet(offered, null);
+  }
+
+  /** Sets whether the member has shared data, with or without the cluster manager. */
+  public void sharesData(boolean value) {
+    sharesData = value;
+  }
+
+  /** Whether a real peer runs without shared data. */
+  public boolean lacksSharedData() {
+    return peer.get() != null && !sharesData;
+  }
+
+  /** See {@link MemberData#handOver}. */
+  public Future<?> handOverData() {
+    MemberData current = data.get();
+    return current == null ? Future.succeededFuture() : current.handOver();
+  }
+
+  /** Like {@link #useCalls}, for a {@code FakeGossip}. */
+  public Runnable useFake(MemberCalls offered) {
+    fakeCalls = offered;
+    return useCalls(offered);
+  }
+
+  /** Whether a running {@code FakeGossip} takes the place of the peer. */
+  public boolean fake() {
+    MemberCalls current = calls.get();
+    return current != null && current.equals(fakeCalls);
+  }
+
+  /**
+   * Attaches a peer, unless the member already has one.
+   *
+   * @return an action that reports the end of the peer
+   */
+  public Optional<Runnable> attach(AttachedPeer offered) {
+    Peer attached = new Peer(offered, Promise.promise());
+    if (!peer.compareAndSet(null, attached)) {
+      return Optional.empty();
+    }
+    Runnable withdrawCalls = useCalls(offered.calls());
+    return Optional.of(
+        () -> {
+          if (peer.compareAndSet(attached, null)) {
+            withdrawCalls.run();
+            monitoring.storeMissed(false);
+            attached.ended.complete();
+          }
+        });
+  }
+
+  /**
+   * Waits until the peer has joined its seeds, and holds the state that another member had after
+   * this call. Succeeds at once without a peer or seeds, or if its start has waited.
+   *
+   * @return fails if no seed responds in time or the peer stops. May complete on any thread
+   */
+  public Future<Void> joined() {
+    Peer current = peer.get();
+    return current == null || node
+        ? Future.succeededFuture()
+        : current.attached.inStep().timeout(Arrival.CATCH_UP_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns the real peer, if one is deployed. */
+  public Optional<AttachedPeer> peer() {
+    return Optional.ofNullable(peer.get()).map(Peer::attached);
+  }
+
+  /** Asks the peer for its status, unless none is attached. The result completes on any thread. */
+  public Optional<Future<PeerStatus>> status() {
+    return peer().map(AttachedPeer::status);
+  }
+
+  /**
+   * Lets a peer in this Vert.x instance read the problems of its store without a request.
+   *
+   * @param problems the fields of {@code gossip.storage.stats} that report them. It is called on
+   *     any thread
+   * @return an action that withdraws the store
+   */
+  public Runnable addStore(Vertx vertx, Supplier<JsonObject> problems) {
+    stores.put(vertx, problems);
+    return () -> stores.remove(vertx, problems);
+  }
+
+  /** Returns the problems of the store of {@link #addStore}; empty if there is no such store. */
+  public Optional<JsonObject> storeProblems(Vertx vertx) {
+    return Optional.ofNullable(stores.get(vertx)).map(Supplier::get);
+  }
+
+  /** Completes on any thread, once the peer has published its last event or if there is none. */
+  public Future<Void> peerEnded() {
+    Peer current = peer.get();
+    return current == null ? Future.succeededFuture() : current.ended.future();
+  }
+
+  public void joinedAsNode(boolean joined) {
+    node = joined;
+  }
+
+  /**
+   * Whether the peer has joined for the cluster manager or for shared data, so that a node ID
+   * contains its name.
+   */
+  public boolean joinedAsNode() {
+    return node;
+  }
+
+  /** Runs the {@link Shutdown}, and fails only if its announcement does. */
+  public Future<Void> stop(Vertx vertx, Reason reason, PeerSteps steps) {
+    return LocalShutdown.run(vertx, reason, services(), steps);
+  }
+}

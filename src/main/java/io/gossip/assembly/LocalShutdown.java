@@ -1,0 +1,54 @@
+package io.gossip.assembly;
+
+import io.gossip.assembly.Shutdown.PeerSteps;
+import io.gossip.assembly.Shutdown.Reason;
+import io.gossip.isolation.Contexts;
+import io.gossip.keyed.Departure;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.NullMarked;
+
+/** Connects a {@link Shutdown} to the services of Vert.x instances, and to an event loop. */
+@NullMarked
+final class LocalShutdown implements Shutdown.Services {
+  private final Collection<LocalServices> services;
+  private final Executor thread;
+
+  private LocalShutdown(Collection<LocalServices> services, Executor thread) {
+    this.services = services;
+    this.thread = thread;
+  }
+
+  static Future<Void> run(
+      Vertx vertx, Reason reason, Collection<LocalServices> services, PeerSteps peer) {
+    Context context = Contexts.detached(vertx);
+    Executor thread = task -> context.runOnContext(now -> task.run());
+    LocalShutdown local = new LocalShutdown(services, thread);
+    return new Shutdown(reason, local, peer, thread, new ContextScheduler()).run();
+  }
+
+  @Override
+  public List<Shutdown.Singleton> singletons() {
+    return services.stream().flatMap(each -> each.singletons.stream()).toList();
+  }
+
+  @Override
+  public List<Departure.Service> keyed() {
+    return services.stream()
+        .flatMap(each -> each.keyed.values().stream())
+        .map(service -> service.departing(thread))
+        .toList();
+  }
+
+  @Override
+  public List<Drain> divertSenders() {
+    return services.stream()
+        .flatMap(each -> each.requests().cluster().stream())
+        .flatMap(cluster -> cluster.drainNode().stream())
+        .toList();
+  }
+}

@@ -1,0 +1,25 @@
+package io.gossip.assembly;
+
+import io.vertx.core.Future;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The maps, locks and counters behind {@code Gossip.sharedData()}, which has checked the arguments.
+ * Thread-safe; futures complete on the caller's context.
+ */
+@NullMarked
+public interface MemberData {
+  <K, V> Future<AsyncMap<K, V>> map(String name);
+
+  Future<Lock> lock(String name, long timeoutMillis);
+
+  Future<Counter> counter(String name);
+
+  /** Passes this member's part of the data to the others, before its peer announces the leave. */
+  default Future<?> handOver() {
+    return Future.succeededFuture();
+  }
+}

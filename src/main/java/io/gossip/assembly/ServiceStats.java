@@ -1,0 +1,55 @@
+package io.gossip.assembly;
+
+import io.vertx.core.json.JsonObject;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/** The keyed services and singletons of one member in {@code gossip.stats}. */
+@NullMarked
+public final class ServiceStats {
+  private ServiceStats() {}
+
+  /** Adds the fields {@code keyed} and {@code singletons}, unless they would be empty. */
+  public static JsonObject addTo(JsonObject stats, LocalMember member) {
+    for (KeyedStats service : KeyedStats.of(member)) {
+      addTo(stats, service);
+    }
+    for (LocalServices services : member.services()) {
+      new TreeMap<>(services.candidates)
+          .forEach(
+              (name, each) ->
+                  field(stats, "singletons").put(name, each.deploymentID().isPresent()));
+    }
+    return stats;
+  }
+
+  /** Adds one service to the field {@code keyed}. */
+  public static void addTo(JsonObject stats, KeyedStats service) {
+    field(stats, "keyed").put(service.service(), encode(service));
+  }
+
+  private static JsonObject field(JsonObject stats, String name) {
+    if (!stats.containsKey(name)) {
+      stats.put(name, new JsonObject());
+    }
+    return stats.getJsonObject(name);
+  }
+
+  private static JsonObject encode(KeyedStats service) {
+    JsonObject counters = new JsonObject();
+    service.counters().forEach((name, count) -> counters.put(name.replace('_', '.'), count));
+    JsonObject gauges =
+        new JsonObject()
+            .put("serving", service.state().equals("serving") ? 1 : 0)
+            .put("members", service.members().size())
+            .put("cut.off", service.conditions().cutOff() ? 1 : 0)
+            .put("saves.held", service.conditions().savesHeld() ? 1 : 0)
+            .put("timer.delay.seconds", service.conditions().timerDelayMillis() / 1_000)
+            .put("disagreeing.members", service.conditions().disagreeing().size())
+            .put("active.keys", service.activeKeys())
+            .put("max.active.keys", service.maxActiveKeys())
+            .put("waiting.requests", service.waitingRequests())
+            .put("pending.requests", service.pendingRequests());
+    return new JsonObject().put("counters", counters).put("gauges", gauges);
+  }
+}
