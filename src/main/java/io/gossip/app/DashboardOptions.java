@@ -1,6 +1,6 @@
 package io.gossip.app;
 
-import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.config.member.Configuration;
 import io.gossip.web.WebOptions;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;

@@ -2,9 +2,9 @@ package io.gossip.app;
 
 import io.gossip.assembly.LocalMember;
 import io.gossip.bus.internal.Addresses;
+import io.gossip.config.member.Configuration;
+import io.gossip.config.member.OptionSource;
 import io.gossip.integration.cluster.GossipClusterOptions;
-import io.gossip.integration.cluster.config.Configuration;
-import io.gossip.integration.cluster.config.OptionSource;
 import io.gossip.node.GossipOptions;
 import io.gossip.web.WebOptions;
 import io.vertx.core.Vertx;

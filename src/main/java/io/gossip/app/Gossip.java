@@ -1,9 +1,9 @@
 package io.gossip.app;
 
 import io.gossip.client.GossipClient;
+import io.gossip.config.member.Configuration;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
-import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.isolation.Contexts;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;

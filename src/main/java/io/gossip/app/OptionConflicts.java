@@ -1,7 +1,7 @@
 package io.gossip.app;
 
 import io.gossip.config.input.OptionRule;
-import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.config.member.Configuration;
 import io.gossip.node.GossipOptions;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;

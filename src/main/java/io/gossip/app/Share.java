@@ -1,6 +1,6 @@
 package io.gossip.app;
 
-import io.gossip.integration.cluster.config.Configuration;
+import io.gossip.config.member.Configuration;
 import io.gossip.isolation.Contexts;
 import io.gossip.web.GossipDashboard;
 import io.vertx.core.Context;

@@ -2,12 +2,12 @@ package io.gossip.app;
 
 import io.gossip.assembly.LocalMember;
 import io.gossip.composition.Composition;
+import io.gossip.config.member.Configuration;
 import io.gossip.integration.cluster.GossipClusterOptions;
-import io.gossip.integration.cluster.config.Configuration;
-import io.gossip.integration.cluster.data.DataVerticle;
 import io.gossip.isolation.Contexts;
 import io.gossip.member.internal.SomeNames;
 import io.gossip.node.GossipVerticle;
+import io.gossip.shareddata.DataVerticle;
 import io.gossip.web.GossipDashboard;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,9 +1,9 @@
 package io.gossip.app;
 
+import io.gossip.config.member.ClusterVariables;
+import io.gossip.config.member.ConfigFile;
+import io.gossip.config.member.Configuration;
 import io.gossip.integration.cluster.GossipClusterOptions;
-import io.gossip.integration.cluster.config.ClusterVariables;
-import io.gossip.integration.cluster.config.ConfigFile;
-import io.gossip.integration.cluster.config.Configuration;
 import io.gossip.isolation.Contexts;
 import io.gossip.isolation.Workers;
 import io.vertx.core.Context;

@@ -1,8 +1,8 @@
 package io.gossip.app;
 
 import io.gossip.config.UsedBy.Part;
+import io.gossip.config.member.Configuration;
 import io.gossip.integration.cluster.GossipClusterOptions;
-import io.gossip.integration.cluster.config.Configuration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.gossip.cli;
 
 import io.gossip.config.input.TextFile;
-import io.gossip.integration.cluster.SnapshotFile;
+import io.gossip.shareddata.replicated.SnapshotFile;
 import io.vertx.core.json.JsonObject;
 import java.io.Closeable;
 import java.io.IOException;

@@ -24,7 +24,7 @@ import org.sqlite.util.OSInfo;
  * a loaded library, so there the next start deletes it.
  */
 public final class SqliteLibrary {
-  private static final Logger LOG = LoggerFactory.getLogger(StorageVerticle.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.gossip.storage.StorageVerticle");
   private static final String FOLDER = "org.sqlite.tmpdir";
   private static final String PREFIX = "sqlite-";
 

@@ -1,8 +1,8 @@
 package io.gossip.testing;
 
 import io.gossip.assembly.MemberData;
-import io.gossip.integration.cluster.encoding.SummedCounter;
 import io.gossip.isolation.Contexts;
+import io.gossip.shareddata.encoding.SummedCounter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

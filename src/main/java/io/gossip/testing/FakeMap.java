@@ -2,9 +2,9 @@ package io.gossip.testing;
 
 import static java.util.stream.Collectors.toMap;
 
-import io.gossip.integration.cluster.encoding.EncodedMap;
-import io.gossip.integration.cluster.encoding.Values;
 import io.gossip.member.Bytes;
+import io.gossip.shareddata.encoding.EncodedMap;
+import io.gossip.shareddata.encoding.Values;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.AsyncMap;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.ChildJvm;
 import io.gossip.Slow;
+import io.gossip.config.member.ConfigFile;
 import io.gossip.harness.Processes;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
-import io.gossip.integration.cluster.config.ConfigFile;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.Slow;
 import io.gossip.assembly.LocalMember;
 import io.gossip.bus.internal.Addresses;
-import io.gossip.integration.cluster.config.ConfigFile;
+import io.gossip.config.member.ConfigFile;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.internal.Problem;
 import io.gossip.node.GossipOptions;

@@ -1,10 +1,10 @@
 package io.gossip.procedures;
 
-import io.gossip.integration.cluster.encoding.Values;
-import io.gossip.integration.cluster.replicated.SnapshotFormat;
 import io.gossip.member.Bytes;
 import io.gossip.raft.data.Backup;
 import io.gossip.raft.model.Operation;
+import io.gossip.shareddata.encoding.Values;
+import io.gossip.shareddata.replicated.SnapshotFormat;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.LongSimulation;
-import io.gossip.integration.cluster.replicated.RaftHost;
 import io.gossip.raft.model.GroupView;
+import io.gossip.shareddata.replicated.RaftHost;
 import io.gossip.stack.Setup.Backend;
 import io.vertx.core.shareddata.Counter;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package io.gossip.stack;
 
 import io.gossip.health.Health;
 import io.gossip.health.Severity;
-import io.gossip.integration.cluster.encoding.Values;
 import io.gossip.member.Bytes;
 import io.gossip.raft.Consensus;
 import io.gossip.raft.SimulatedDisk;
@@ -11,6 +10,7 @@ import io.gossip.raft.data.DataCopy;
 import io.gossip.raft.model.Operation;
 import io.gossip.raft.store.Storage;
 import io.gossip.raft.store.StoredReplica;
+import io.gossip.shareddata.encoding.Values;
 import io.gossip.stack.Copies.Write;
 import io.vertx.core.Future;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.integration.cluster.config.ConfigFile;
+import io.gossip.config.member.ConfigFile;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.spi.FileResolverFactory;

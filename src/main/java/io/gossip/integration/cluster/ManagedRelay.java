@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.integration.cluster.eventbus.InnerPeer;
 import io.gossip.node.RelayClaim;
+import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

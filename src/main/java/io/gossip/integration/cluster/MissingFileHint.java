@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.integration.cluster.config.ClusterVariables;
-import io.gossip.integration.cluster.config.ConfigFile;
+import io.gossip.config.member.ClusterVariables;
+import io.gossip.config.member.ConfigFile;
 import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.spi.VertxServiceProvider;
 import io.vertx.core.spi.cluster.ClusterManager;

@@ -1,12 +1,12 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.integration.cluster.postgres.PostgresCounter;
-import io.gossip.integration.cluster.postgres.PostgresDatabase;
-import io.gossip.integration.cluster.postgres.PostgresLeases;
-import io.gossip.integration.cluster.postgres.PostgresLocks;
-import io.gossip.integration.cluster.postgres.PostgresMap;
-import io.gossip.integration.cluster.postgres.PostgresPurge;
-import io.gossip.integration.cluster.postgres.PostgresThread;
+import io.gossip.shareddata.postgres.PostgresCounter;
+import io.gossip.shareddata.postgres.PostgresDatabase;
+import io.gossip.shareddata.postgres.PostgresLeases;
+import io.gossip.shareddata.postgres.PostgresLocks;
+import io.gossip.shareddata.postgres.PostgresMap;
+import io.gossip.shareddata.postgres.PostgresPurge;
+import io.gossip.shareddata.postgres.PostgresThread;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.gossip.config.Logged;
 import io.gossip.config.Variable;
-import io.gossip.integration.cluster.config.ClusterVariables;
-import io.gossip.integration.cluster.config.ConfigFile;
+import io.gossip.config.member.ClusterVariables;
+import io.gossip.config.member.ConfigFile;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;

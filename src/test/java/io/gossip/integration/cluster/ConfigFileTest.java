@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.config.input.TextFile;
-import io.gossip.integration.cluster.config.ConfigFile;
+import io.gossip.config.member.ConfigFile;
 import io.gossip.node.GossipOptions;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -3,7 +3,7 @@ package io.gossip.integration.cluster;
 import static io.gossip.Futures.within;
 
 import io.gossip.app.Gossip;
-import io.gossip.integration.cluster.config.ConfigFile;
+import io.gossip.config.member.ConfigFile;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

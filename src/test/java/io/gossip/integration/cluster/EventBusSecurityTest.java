@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
-import io.gossip.integration.cluster.config.ConfigFile;
+import io.gossip.config.member.ConfigFile;
 import io.gossip.integration.cluster.eventbus.BusCertificates;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.storage.StorageOptions;

@@ -13,7 +13,7 @@ import io.gossip.bus.Schemas;
 import io.gossip.bus.internal.Addresses;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.client.GossipClient;
-import io.gossip.integration.cluster.config.ConfigFile;
+import io.gossip.config.member.ConfigFile;
 import io.gossip.member.Bytes;
 import io.gossip.node.GossipNode;
 import io.gossip.node.GossipOptions;

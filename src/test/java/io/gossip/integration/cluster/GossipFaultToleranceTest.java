@@ -2,7 +2,7 @@ package io.gossip.integration.cluster;
 
 import io.gossip.Slow;
 import io.gossip.bus.OthersAnswer;
-import io.gossip.integration.cluster.config.ConfigFile;
+import io.gossip.config.member.ConfigFile;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
 import io.gossip.node.GossipNode;

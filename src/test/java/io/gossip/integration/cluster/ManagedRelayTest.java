@@ -10,7 +10,7 @@ import io.gossip.OnOldestVertx;
 import io.gossip.Owner;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
-import io.gossip.integration.cluster.config.ConfigFile;
+import io.gossip.config.member.ConfigFile;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.Waiting;

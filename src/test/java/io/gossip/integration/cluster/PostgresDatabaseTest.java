@@ -9,8 +9,8 @@ import static org.junit.Assume.assumeTrue;
 
 import io.gossip.Slow;
 import io.gossip.harness.Processes;
-import io.gossip.integration.cluster.postgres.PostgresSchema;
 import io.gossip.interop.LoopbackPorts;
+import io.gossip.shareddata.postgres.PostgresSchema;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;

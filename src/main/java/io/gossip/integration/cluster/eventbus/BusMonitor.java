@@ -12,6 +12,7 @@ import io.gossip.member.internal.Printable;
 import io.gossip.member.internal.Problem;
 import io.gossip.node.NodeListener;
 import io.gossip.node.process.ProcessWatch;
+import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.DeliveryContext;

@@ -7,6 +7,7 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Newest;
+import io.gossip.shareddata.nodes.ClusterNodes;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.NodeListener;
 import io.vertx.core.spi.cluster.RegistrationInfo;

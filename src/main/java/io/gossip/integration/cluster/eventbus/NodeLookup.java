@@ -2,6 +2,7 @@ package io.gossip.integration.cluster.eventbus;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Future;
 import io.vertx.core.spi.cluster.NodeInfo;
 import org.jspecify.annotations.NullMarked;

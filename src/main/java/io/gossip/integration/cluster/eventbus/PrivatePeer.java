@@ -4,6 +4,7 @@ import io.gossip.composition.Composition;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.isolation.PrivateVertx;
 import io.gossip.node.NodeListener;
+import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

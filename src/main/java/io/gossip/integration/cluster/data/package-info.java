@@ -1,5 +1,0 @@
-/** Assembles a member's maps, locks and counters, with or without the cluster manager. Internal. */
-@NullMarked
-package io.gossip.integration.cluster.data;
-
-import org.jspecify.annotations.NullMarked;

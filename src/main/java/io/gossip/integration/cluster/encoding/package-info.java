@@ -1,2 +1,0 @@
-/** Turns the keys and values of an application into bytes, for all backends. Internal. */
-package io.gossip.integration.cluster.encoding;

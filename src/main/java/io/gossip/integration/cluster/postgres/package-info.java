@@ -1,2 +1,0 @@
-/** The implementation of the PostgreSQL backend. Internal. */
-package io.gossip.integration.cluster.postgres;

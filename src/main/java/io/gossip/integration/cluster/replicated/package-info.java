@@ -1,2 +1,0 @@
-/** Runs the Raft backend in a process: its files, its messages and its reports. Internal. */
-package io.gossip.integration.cluster.replicated;

@@ -1,0 +1,239 @@
+package io.gossip.shareddata;
+
+import io.gossip.assembly.Monitoring;
+import io.gossip.bus.internal.VertxNode;
+import io.gossip.integration.cluster.Agreement;
+import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.keyed.MinorityWait;
+import io.gossip.member.Bytes;
+import io.gossip.node.NodeListener;
+import io.gossip.shareddata.calls.ObservedCalls;
+import io.gossip.shareddata.nodes.ClusterNodes;
+import io.gossip.shareddata.replicated.ProblemReporter;
+import io.gossip.shareddata.replicated.RaftAgreement;
+import io.gossip.shareddata.replicated.RaftHost;
+import io.gossip.shareddata.replicated.RaftPeer;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
+import io.vertx.core.spi.cluster.ClusteredNode;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member's maps, locks and counters, from its join to its leave. It reaches the network and the
+ * clock only through a {@link RaftPeer}, so that the simulation runs it too. Thread-safe unless a
+ * method says otherwise.
+ */
+public final class DataNode {
+  /** The limit for a custom agreement to leave, and the margin on top of Raft's own limit. */
+  static final long LEAVE_MILLIS = 3_000;
+
+  /** What a node without a backend needs. */
+  static final String REMEDY =
+      "add the MicroRaft dependency and set the option sharedData to disk or memory, or configure an Agreement";
+
+  private final RaftPeer peer;
+  private final ClusterNodes nodes;
+  private final Monitoring monitoring;
+  private final ObservedCalls calls;
+  private final RaftHost raft;
+  private final RaftRefusals refusals;
+  private final @Nullable String raftRemedy;
+  private final Backend backend;
+  private volatile String id = "";
+  private volatile Runnable withdrawReports = () -> {};
+
+  /**
+   * Creates a node. Add {@code nodes} and then {@link #listener} to the listeners of the peer.
+   *
+   * @param own the application's backend; {@code null} for Raft
+   * @throws IllegalArgumentException if the options contradict each other
+   */
+  public DataNode(
+      GossipClusterOptions options,
+      RaftPeer peer,
+      ClusterNodes nodes,
+      Monitoring monitoring,
+      RaftAgreement.Promises promises,
+      @Nullable Agreement own) {
+    this.peer = peer;
+    this.nodes = nodes;
+    this.monitoring = monitoring;
+    this.calls = new ObservedCalls(monitoring.calls(), peer::nanos);
+    MinorityWait wait = new MinorityWait(options.getTakeoverDelayMillis(), peer::seedSearch);
+    this.raft = new RaftHost(peer, nodes, DataOptions.settings(options), wait);
+    this.refusals = new RaftRefusals(peer, raft);
+    this.raftRemedy = DataOptions.remedy(options);
+    if (own != null) {
+      this.backend = new ExternalBackend(own);
+    } else if (raftRemedy != null) {
+      this.backend = new NoBackend(raftRemedy);
+    } else {
+      this.backend =
+          new RaftBackend(new RaftAgreement(promises, raft, options.getHandoverMillis()), raft);
+    }
+    monitoring.expectedNodes(DataOptions.expectNodes(options));
+  }
+
+  /**
+   * Starts the node and its reports. Call it on the peer's event loop once the peer has joined.
+   *
+   * @return fails if another running node uses a copy of the data directory
+   */
+  public Future<Void> join(String run) {
+    id = VertxNode.id(peer.name(), run);
+    nodes.joined(peer.name(), id);
+    return startRaft()
+        .onSuccess(started -> withdrawReports = new ProblemReporter(raft, calls).start(monitoring));
+  }
+
+  private Future<Void> startRaft() {
+    if (raftRemedy == null) {
+      return raft.joined(id);
+    }
+    refusals.joined(id);
+    return Future.succeededFuture();
+  }
+
+  /** Receives the events of the peer. */
+  NodeListener listener() {
+    return raftRemedy == null ? raft : refusals;
+  }
+
+  /**
+   * Starts the backend after the {@link #join}. This runs the application's code.
+   *
+   * @param manager {@code null} without the cluster manager
+   */
+  public void startAgreement(Vertx application, @Nullable ClusteredNode manager) {
+    Agreement agreement = agreement();
+    if (agreement != null) {
+      agreement.joined(application, new AgreementNode(id, nodes, manager));
+    }
+  }
+
+  /**
+   * Publishes the node, which the others count from then on. Call it on the peer's event loop.
+   *
+   * @param description an encoded {@link VertxNode}
+   */
+  public Future<Void> announce(Bytes description) {
+    return peer.setEverywhere(VertxNode.KEY, raft.describe(description)).mapEmpty();
+  }
+
+  /** See {@code GossipClusterManager#ready}. */
+  public Future<Boolean> ready() {
+    return backend.ready();
+  }
+
+  /** See {@code GossipClusterManager#decommission}. */
+  public Future<Void> decommission() {
+    return backend.decommission();
+  }
+
+  /**
+   * Passes this node's part of the data to the others.
+   *
+   * @param usersStopped is awaited first, within the same limit
+   * @param raftMillis the limit if the backend is Raft
+   */
+  public Future<Void> handOver(Future<?> usersStopped, long raftMillis) {
+    Promise<Void> done = Promise.promise();
+    long limit = LEAVE_MILLIS + backend.handoverMillis(raftMillis);
+    TimeoutException late = new TimeoutException("The handover took more than " + limit + " ms");
+    peer.run(() -> peer.after(limit, () -> done.tryFail(late)), done::tryFail);
+    // A custom agreement may throw here, especially if it was never started.
+    usersStopped
+        .transform(now -> backend.leave(raftMillis))
+        .onComplete(done::tryComplete, done::tryFail);
+    return done.future();
+  }
+
+  /** Stops the replica, and releases the data directory. May be called again. */
+  public Future<Void> close() {
+    return peer.call(raft::close);
+  }
+
+  /** Removes this node's options and reports from its member, which may outlast it. */
+  void withdraw() {
+    monitoring.expectedNodes(1);
+    withdrawReports.run();
+  }
+
+  public <K, V> Future<AsyncMap<K, V>> map(String name) {
+    return agreed(used -> calls.map(used.<K, V>map(name)), "map " + name, "getLocalAsyncMap");
+  }
+
+  public Future<Lock> lock(String name, long timeoutMillis) {
+    return agreed(
+        used -> afterCurrentTask().compose(due -> calls.lock(() -> used.lock(name, timeoutMillis))),
+        "lock " + name,
+        "getLocalLock");
+  }
+
+  public Future<Counter> counter(String name) {
+    return agreed(used -> calls.counter(used.counter(name)), "counter " + name, "getLocalCounter");
+  }
+
+  /**
+   * As with a local lock, a short wait must not expire before the calling handler has had the
+   * chance to release the lock, however long its thread is delayed.
+   */
+  private static Future<Void> afterCurrentTask() {
+    Context caller = Vertx.currentContext();
+    return caller == null
+        ? Future.succeededFuture()
+        : Future.future(due -> caller.runOnContext(due::complete));
+  }
+
+  private <T> Future<T> agreed(Function<Agreement, Future<T>> get, String what, String local) {
+    Agreement agreement = agreement();
+    return agreement != null
+        ? get.apply(agreement)
+        : Future.failedFuture(
+            new UnsupportedOperationException(
+                "Cannot get cluster-wide "
+                    + what
+                    + ": "
+                    + raftRemedy
+                    + " on all nodes, or configure an Agreement. For data local to this node, use SharedData."
+                    + local));
+  }
+
+  /** The node ID; empty before the join. */
+  public String id() {
+    return id;
+  }
+
+  /** Use it only on the peer's event loop. */
+  public RaftHost raft() {
+    return raft;
+  }
+
+  /**
+   * The maps, locks and counters; {@code null} with neither Raft nor an agreement of the
+   * application.
+   */
+  public @Nullable Agreement agreement() {
+    return backend.agreement();
+  }
+
+  Backend backend() {
+    return backend;
+  }
+
+  /** This node's part of {@code gossip.cluster}. Call it on the peer's event loop. */
+  JsonObject status(String filter) {
+    JsonObject status =
+        JsonObject.of("backend", backend.name(), "reportedBy", VertxNode.member(id));
+    backend.addStatus(status, filter);
+    return status;
+  }
+}

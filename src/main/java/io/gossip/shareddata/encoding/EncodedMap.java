@@ -1,0 +1,147 @@
+package io.gossip.shareddata.encoding;
+
+import io.gossip.member.Bytes;
+import io.vertx.core.Future;
+import io.vertx.core.shareddata.AsyncMap;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements the contract of Vert.x' local map on a backend that stores and compares bytes: it
+ * encodes keys and values, validates TTLs, and makes compare-and-set follow {@code equals}.
+ *
+ * <p>A backend completes its futures on the caller's context, whose class loader decodes values.
+ */
+public abstract class EncodedMap<K, V> implements AsyncMap<K, V> {
+  /** The TTL that a backend receives for an entry that never expires. */
+  static final long NO_TTL = 0;
+
+  /**
+   * The result of a conditional write.
+   *
+   * @param current if it was not applied, the entry's value at some point during the call, or null
+   *     if there was no entry
+   */
+  public record Attempt(boolean applied, @Nullable Bytes current) {}
+
+  public abstract Future<@Nullable Bytes> getBytes(Bytes key);
+
+  public abstract Future<Void> putBytes(Bytes key, Bytes value, long ttl);
+
+  public abstract Future<@Nullable Bytes> putBytesIfAbsent(Bytes key, Bytes value, long ttl);
+
+  public abstract Future<@Nullable Bytes> removeBytes(Bytes key);
+
+  public abstract Future<Attempt> removeBytesIf(Bytes key, Bytes expected);
+
+  public abstract Future<@Nullable Bytes> replaceBytes(Bytes key, Bytes value, long ttl);
+
+  public abstract Future<Attempt> replaceBytesIf(Bytes key, Bytes expected, Bytes value, long ttl);
+
+  @Override
+  public final Future<V> get(K key) {
+    return getBytes(Values.encode(key)).map(this::decode);
+  }
+
+  @Override
+  public final Future<Void> put(K key, V value) {
+    return putBytes(Values.encode(key), Values.encode(value), NO_TTL);
+  }
+
+  @Override
+  public final Future<Void> put(K key, V value, long ttl) {
+    return putBytes(Values.encode(key), Values.encode(value), checkTtl(ttl));
+  }
+
+  @Override
+  public final Future<V> putIfAbsent(K key, V value) {
+    return putBytesIfAbsent(Values.encode(key), Values.encode(value), NO_TTL).map(this::decode);
+  }
+
+  @Override
+  public final Future<V> putIfAbsent(K key, V value, long ttl) {
+    return putBytesIfAbsent(Values.encode(key), Values.encode(value), checkTtl(ttl))
+        .map(this::decode);
+  }
+
+  @Override
+  public final Future<V> remove(K key) {
+    return removeBytes(Values.encode(key)).map(this::decode);
+  }
+
+  @Override
+  public final Future<Boolean> removeIfPresent(K key, V value) {
+    Bytes encodedKey = Values.encode(key);
+    Bytes expected = Values.encode(value);
+    return compareAndSet(expected, expected, stored -> removeBytesIf(encodedKey, stored));
+  }
+
+  @Override
+  public final Future<V> replace(K key, V value) {
+    return replaceBytes(Values.encode(key), Values.encode(value), NO_TTL).map(this::decode);
+  }
+
+  @Override
+  public final Future<V> replace(K key, V value, long ttl) {
+    return replaceBytes(Values.encode(key), Values.encode(value), checkTtl(ttl)).map(this::decode);
+  }
+
+  @Override
+  public final Future<Boolean> replaceIfPresent(K key, V old, V value) {
+    return replaceIfEqual(Values.encode(key), Values.encode(old), Values.encode(value), NO_TTL);
+  }
+
+  @Override
+  public final Future<Boolean> replaceIfPresent(K key, V old, V value, long ttl) {
+    return replaceIfEqual(
+        Values.encode(key), Values.encode(old), Values.encode(value), checkTtl(ttl));
+  }
+
+  @Override
+  public Future<Set<K>> keys() {
+    return entries().map(all -> new HashSet<>(all.keySet()));
+  }
+
+  @Override
+  public Future<List<V>> values() {
+    return entries().map(all -> new ArrayList<>(all.values()));
+  }
+
+  private Future<Boolean> replaceIfEqual(Bytes key, Bytes expected, Bytes value, long ttl) {
+    return compareAndSet(expected, expected, stored -> replaceBytesIf(key, stored, value, ttl));
+  }
+
+  /**
+   * Equal values can have different encodings, so a write that finds an equal value is retried with
+   * the stored bytes. A further retry is needed only if another writer succeeded in between.
+   */
+  private static Future<Boolean> compareAndSet(
+      Bytes expected, Bytes candidate, Function<Bytes, Future<Attempt>> write) {
+    return write
+        .apply(candidate)
+        .compose(
+            attempt -> {
+              Bytes current = attempt.current();
+              if (attempt.applied() || current == null || !Values.matches(current, expected)) {
+                return Future.succeededFuture(attempt.applied());
+              }
+              return compareAndSet(expected, current, write);
+            });
+  }
+
+  /** Throws instead of failing the future, as the local map does. */
+  private static long checkTtl(long ttl) {
+    if (ttl < 1) {
+      throw new IllegalArgumentException("ttl must be at least 1 ms, was " + ttl);
+    }
+    return ttl;
+  }
+
+  private @Nullable V decode(@Nullable Bytes value) {
+    return value == null ? null : Values.decode(value);
+  }
+}

@@ -1,0 +1,23 @@
+package io.gossip.shareddata.nodes;
+
+import io.gossip.bus.internal.VertxNode;
+import io.gossip.isolation.JsonFormat;
+import io.gossip.member.Bytes;
+
+/** Advertises the feature level inside a node's description, so that both arrive together. */
+public final class FeatureLevel {
+  /** The version of the Raft control protocol. A node of 0.8.0 needs it to cooperate fully. */
+  public static final int CURRENT = 2;
+
+  private static final String FIELD = VertxNode.FEATURE_LEVEL;
+
+  private FeatureLevel() {}
+
+  public static Bytes addTo(Bytes description) {
+    return Bytes.ofText(JsonFormat.text(JsonFormat.object(description.text()).put(FIELD, CURRENT)));
+  }
+
+  static int of(Bytes description) {
+    return JsonFormat.object(description.text()).getInteger(FIELD, 0);
+  }
+}

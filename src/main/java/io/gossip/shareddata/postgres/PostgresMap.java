@@ -1,0 +1,156 @@
+package io.gossip.shareddata.postgres;
+
+import io.gossip.member.Bytes;
+import io.gossip.shareddata.encoding.EncodedMap;
+import io.gossip.shareddata.encoding.Values;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.sqlclient.Row;
+import io.vertx.sqlclient.RowSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A map stored as rows of {@code gossip_map}. */
+public final class PostgresMap<K, V> extends EncodedMap<K, V> {
+  private static final String LIVES = "(ends IS NULL OR ends > clock_timestamp())";
+  private static final String ENTRY = " WHERE map = $1 AND key = $2 AND " + LIVES;
+
+  /** The expiry time for a TTL in milliseconds; NULL for 0. */
+  private static final String ENDS =
+      "CASE WHEN $4::float8 > 0 THEN clock_timestamp() + $4::float8 * interval '1 ms' END";
+
+  private static final String INSERT =
+      "INSERT INTO gossip_map VALUES ($1, $2, $3, "
+          + ENDS
+          + ") ON CONFLICT (map, key) DO UPDATE SET value = excluded.value, ends = excluded.ends";
+
+  private final PostgresDatabase database;
+  private final String name;
+
+  public PostgresMap(PostgresDatabase database, String name) {
+    this.database = database;
+    this.name = name;
+  }
+
+  @Override
+  public Future<@Nullable Bytes> getBytes(Bytes key) {
+    return database
+        .ask("SELECT value FROM gossip_map" + ENTRY, name, buffer(key))
+        .map(PostgresMap::value);
+  }
+
+  @Override
+  public Future<Void> putBytes(Bytes key, Bytes value, long ttl) {
+    return database.ask(INSERT, name, buffer(key), buffer(value), millis(ttl)).mapEmpty();
+  }
+
+  @Override
+  public Future<@Nullable Bytes> putBytesIfAbsent(Bytes key, Bytes value, long ttl) {
+    String sql = INSERT + " WHERE gossip_map.ends <= clock_timestamp()";
+    return attempt(key, database.ask(sql, name, buffer(key), buffer(value), millis(ttl)))
+        .compose(
+            attempt ->
+                attempt.applied() || attempt.current() != null
+                    ? Future.succeededFuture(attempt.current())
+                    // The entry was removed between the two statements.
+                    : putBytesIfAbsent(key, value, ttl));
+  }
+
+  @Override
+  public Future<@Nullable Bytes> removeBytes(Bytes key) {
+    return database
+        .ask("DELETE FROM gossip_map" + ENTRY + " RETURNING value", name, buffer(key))
+        .map(PostgresMap::value);
+  }
+
+  @Override
+  public Future<Attempt> removeBytesIf(Bytes key, Bytes expected) {
+    String sql = "DELETE FROM gossip_map" + ENTRY + " AND value = $3";
+    return attempt(key, database.ask(sql, name, buffer(key), buffer(expected)));
+  }
+
+  @Override
+  public Future<@Nullable Bytes> replaceBytes(Bytes key, Bytes value, long ttl) {
+    String sql =
+        "WITH old AS (SELECT * FROM gossip_map"
+            + ENTRY
+            + " FOR UPDATE) UPDATE gossip_map SET value = $3, ends = "
+            + ENDS
+            + " FROM old WHERE gossip_map.map = old.map AND gossip_map.key = old.key"
+            + " RETURNING old.value";
+    return database.ask(sql, name, buffer(key), buffer(value), millis(ttl)).map(PostgresMap::value);
+  }
+
+  @Override
+  public Future<Attempt> replaceBytesIf(Bytes key, Bytes expected, Bytes value, long ttl) {
+    String sql = "UPDATE gossip_map SET value = $3, ends = " + ENDS + ENTRY + " AND value = $5";
+    return attempt(
+        key, database.ask(sql, name, buffer(key), buffer(value), millis(ttl), buffer(expected)));
+  }
+
+  @Override
+  public Future<Void> clear() {
+    return database.ask("DELETE FROM gossip_map WHERE map = $1", name).mapEmpty();
+  }
+
+  @Override
+  public Future<Integer> size() {
+    return select("count(*)").map(rows -> rows.iterator().next().getInteger(0));
+  }
+
+  @Override
+  public Future<Set<K>> keys() {
+    return select("key")
+        .map(
+            rows -> {
+              Set<K> keys = new HashSet<>();
+              rows.forEach(row -> keys.add(Values.decode(bytes(row, 0))));
+              return keys;
+            });
+  }
+
+  @Override
+  public Future<Map<K, V>> entries() {
+    return select("key, value")
+        .map(
+            rows -> {
+              Map<K, V> all = new HashMap<>();
+              rows.forEach(
+                  row -> all.put(Values.decode(bytes(row, 0)), Values.decode(bytes(row, 1))));
+              return all;
+            });
+  }
+
+  private Future<RowSet<Row>> select(String columns) {
+    return database.ask("SELECT " + columns + " FROM gossip_map WHERE map = $1 AND " + LIVES, name);
+  }
+
+  /** Reads the current value if a conditional write changed no row. */
+  private Future<Attempt> attempt(Bytes key, Future<RowSet<Row>> write) {
+    return write.compose(
+        rows ->
+            rows.rowCount() > 0
+                ? Future.succeededFuture(new Attempt(true, null))
+                : getBytes(key).map(current -> new Attempt(false, current)));
+  }
+
+  /** A TTL of more than a thousand years means no expiry, so that the timestamp cannot overflow. */
+  private static double millis(long ttl) {
+    return ttl > 1_000L * 365 * 86_400_000 ? 0 : ttl;
+  }
+
+  private static @Nullable Bytes value(RowSet<Row> rows) {
+    return rows.size() == 0 ? null : bytes(rows.iterator().next(), 0);
+  }
+
+  private static Bytes bytes(Row row, int column) {
+    return Bytes.wrap(row.getBuffer(column).getBytes());
+  }
+
+  private static Buffer buffer(Bytes bytes) {
+    return Buffer.buffer(bytes.toArray());
+  }
+}

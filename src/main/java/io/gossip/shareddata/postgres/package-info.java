@@ -1,0 +1,2 @@
+/** The implementation of the PostgreSQL backend. Internal. */
+package io.gossip.shareddata.postgres;

@@ -1,0 +1,123 @@
+package io.gossip.shareddata.replicated;
+
+import io.gossip.member.Bytes;
+import io.gossip.raft.data.Listing;
+import io.gossip.raft.model.Operation;
+import io.gossip.raft.model.Operation.Kind;
+import io.gossip.raft.model.Outcome;
+import io.gossip.shareddata.encoding.EncodedMap;
+import io.gossip.shareddata.encoding.Values;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** A map in the state that Raft replicates. */
+final class RaftMap<K, V> extends EncodedMap<K, V> {
+  private final RaftAgreement agreement;
+  private final String name;
+
+  RaftMap(RaftAgreement agreement, String name) {
+    this.agreement = agreement;
+    this.name = name;
+  }
+
+  private Operation of(Kind kind, Bytes key) {
+    return Operation.of(kind, name, key);
+  }
+
+  private Future<@Nullable Bytes> value(Operation operation) {
+    return agreement.ask(operation).map(Outcome::value);
+  }
+
+  private Future<Attempt> attempt(Operation operation) {
+    return agreement.ask(operation).map(outcome -> new Attempt(outcome.done(), outcome.value()));
+  }
+
+  @Override
+  public Future<@Nullable Bytes> getBytes(Bytes key) {
+    return value(of(Kind.GET, key));
+  }
+
+  @Override
+  public Future<Void> putBytes(Bytes key, Bytes value, long ttl) {
+    return agreement.ask(of(Kind.PUT, key).with(value).withTtl(ttl)).mapEmpty();
+  }
+
+  @Override
+  public Future<@Nullable Bytes> putBytesIfAbsent(Bytes key, Bytes value, long ttl) {
+    return value(of(Kind.PUT_IF_ABSENT, key).with(value).withTtl(ttl));
+  }
+
+  @Override
+  public Future<@Nullable Bytes> removeBytes(Bytes key) {
+    return value(of(Kind.REMOVE, key));
+  }
+
+  @Override
+  public Future<Attempt> removeBytesIf(Bytes key, Bytes expected) {
+    return attempt(of(Kind.REMOVE_IF, key).expecting(expected));
+  }
+
+  @Override
+  public Future<@Nullable Bytes> replaceBytes(Bytes key, Bytes value, long ttl) {
+    return value(of(Kind.REPLACE, key).with(value).withTtl(ttl));
+  }
+
+  @Override
+  public Future<Attempt> replaceBytesIf(Bytes key, Bytes expected, Bytes value, long ttl) {
+    return attempt(of(Kind.REPLACE_IF, key).expecting(expected).with(value).withTtl(ttl));
+  }
+
+  @Override
+  public Future<Void> clear() {
+    return agreement.ask(Kind.CLEAR, name).mapEmpty();
+  }
+
+  @Override
+  public Future<Integer> size() {
+    return agreement.ask(Kind.SIZE, name).map(outcome -> (int) outcome.number());
+  }
+
+  @Override
+  public Future<Map<K, V>> entries() {
+    Map<K, V> entries = new HashMap<>();
+    return list(true, (key, value) -> entries.put(Values.decode(key), Values.decode(value)))
+        .map(entries);
+  }
+
+  @Override
+  public Future<Set<K>> keys() {
+    Set<K> keys = new HashSet<>();
+    return list(false, (key, value) -> keys.add(Values.decode(key))).map(keys);
+  }
+
+  private Future<Void> list(boolean withValues, BiConsumer<Bytes, Bytes> each) {
+    Promise<Void> done = agreement.promise();
+    readPages(Listing.first(name, withValues), each, done);
+    return done.future();
+  }
+
+  /** Uses one promise for all pages: a chain of composed futures would overflow the stack. */
+  private void readPages(
+      @Nullable Operation request, BiConsumer<Bytes, Bytes> each, Promise<Void> done) {
+    if (request == null) {
+      done.complete();
+      return;
+    }
+    agreement
+        .ask(request)
+        .map(
+            page -> {
+              for (int i = 0; i < page.all().size(); i += 2) {
+                each.accept(page.all().get(i), page.all().get(i + 1));
+              }
+              return page;
+            })
+        .onComplete(page -> readPages(Listing.next(request, page), each, done), done::fail);
+  }
+}

@@ -1,0 +1,108 @@
+package io.gossip.shareddata;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gossip.bus.internal.LeadRequest;
+import io.gossip.integration.cluster.Agreement;
+import io.gossip.integration.cluster.FencedLock;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A candidate that withdraws does not block the others. */
+@Timeout(30)
+class MandatesTest {
+  private static final JsonObject LEADS = new JsonObject().put("leads", true).put("fence", 7L);
+  private static final JsonObject DOES_NOT = new JsonObject().put("leads", false);
+
+  private final Vertx vertx = Vertx.vertx();
+  private final Promise<Lock> granted = Promise.promise();
+  private final Promise<Boolean> held = Promise.promise();
+  private final Mandates mandates =
+      new Mandates(new Mandates.Timers(vertx), new ExternalBackend(new OneLock(granted.future())));
+  private int released;
+
+  private final class Task implements FencedLock {
+    @Override
+    public long fence() {
+      return 7;
+    }
+
+    @Override
+    public Future<Boolean> held() {
+      return held.future();
+    }
+
+    @Override
+    public void release() {
+      released++;
+    }
+  }
+
+  private record OneLock(Future<Lock> granted) implements Agreement {
+    @Override
+    public Future<Lock> lock(String name, long timeoutMillis) {
+      return granted;
+    }
+
+    @Override
+    public <K, V> Future<AsyncMap<K, V>> map(String name) {
+      throw new UnsupportedOperationException(name);
+    }
+
+    @Override
+    public Future<Counter> counter(String name) {
+      throw new UnsupportedOperationException(name);
+    }
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    vertx.close().await(10, TimeUnit.SECONDS);
+  }
+
+  private Future<JsonObject> asks() {
+    return mandates.serve(new LeadRequest("cron", "me", false).toJson());
+  }
+
+  private void ends() {
+    assertEquals(DOES_NOT, mandates.serve(new LeadRequest("cron", "me", true).toJson()).result());
+  }
+
+  @Test
+  void aCandidateThatStoppedWaitingGetsNoMandate() {
+    Future<JsonObject> answer = asks();
+    ends();
+    granted.complete(new Task());
+    assertEquals(DOES_NOT, answer.result());
+    assertEquals(1, released);
+  }
+
+  @Test
+  void aStoppedRelayGrantsNoMandate() {
+    Future<JsonObject> answer = asks();
+    mandates.close();
+    granted.complete(new Task());
+    assertEquals(DOES_NOT, answer.result());
+    assertEquals(1, released);
+  }
+
+  @Test
+  void aMandateThatEndsDuringItsCheckIsNotRenewed() {
+    granted.complete(new Task());
+    assertEquals(LEADS, asks().result());
+    Future<JsonObject> answer = asks();
+    ends();
+    held.complete(true);
+    assertEquals(DOES_NOT, answer.result());
+    assertEquals(1, released);
+  }
+}
