@@ -72,7 +72,7 @@ open module io.gossip {
   provides io.vertx.core.spi.VertxServiceProvider with
       io.gossip.integration.cluster.GossipServiceProvider;
   provides io.vertx.config.spi.ConfigStoreFactory with
-      io.gossip.integration.config.GossipConfigStoreFactory;
+      io.gossip.integration.config.internal.GossipConfigStoreFactory;
 
   // The relocated Flyway. A named module ignores service files; JarContentsIT compares the lists.
   uses vertxgossip.shaded.flyway.core.extensibility.Plugin;

@@ -192,7 +192,7 @@ class ArchitectureTest {
                 "EventBus\\.(register|codecSelector|\\w+Checker)|Vertx\\.exceptionHandler\\(io"))
         .filteredOn(user -> !user.startsWith("cli."))
         // Both restore the previous value within the same call.
-        .containsExactly("isolation.TransparentInterceptor", "storage.SqliteLibrary");
+        .containsExactly("isolation.TransparentInterceptor", "storage.sqlite.SqliteLibrary");
   }
 
   @Test

@@ -41,7 +41,7 @@ class LimitsTest {
     "Message to one member,peer.Messages,MAX_BYTES",
     "'Request to one member, or its response',bus.internal.DirectRequest,MAX_PAYLOAD_BYTES",
     "Request timeout,bus.internal.DirectRequest,MAX_TIMEOUT_MILLIS",
-    "Unanswered requests per peer,node.DirectRequests,MAX_PENDING",
+    "Unanswered requests per peer,node.runtime.DirectRequests,MAX_PENDING",
     "Unsent requests and messages,node.transport.OutboundCalls,MAX_QUEUED_BYTES",
     "Unsent requests and messages,node.transport.OutboundCalls,MAX_QUEUED_BYTES_PER_MEMBER",
     "Requests in progress at a member,node.transport.Endpoints,MAX_IN_PROGRESS_BYTES",
@@ -103,8 +103,8 @@ class LimitsTest {
     "Unsent user events or broadcast messages,peer.Outbox,MAX_BYTES,1024,KiB",
     "User events kept for repair,serf.EventBuffer,HISTORY_MILLIS,1000,s",
     "User events kept for repair,serf.EventBuffer,MAX_BYTES,1048576,MiB",
-    "Events and messages held during a start,node.Deliveries,MAX_HELD_BYTES,1048576,MiB",
-    "Events and messages held during a start,node.Deliveries,MAX_HOLD_SECONDS,1,s",
+    "Events and messages held during a start,node.runtime.Deliveries,MAX_HELD_BYTES,1048576,MiB",
+    "Events and messages held during a start,node.runtime.Deliveries,MAX_HOLD_SECONDS,1,s",
     "Maintenance window (`away`),bus.internal.Requests,MAX_AWAY_MILLIS,86400000,days",
     "Query timeout,bus.QueryRequest,MAX_TIMEOUT_MILLIS,3600000,hour",
     "Query timeout,bus.internal.HttpRoute,MAX_WAIT_MILLIS,1000,s",
@@ -112,7 +112,7 @@ class LimitsTest {
     "Map key or value in Raft,integration.cluster.GossipClusterOptions,DEFAULT_MAX_VALUE_BYTES,1048576,MiB",
     "Response time,bus.internal.HttpRoute,DEFAULT_TIMEOUT_MILLIS,1000,s",
     "Resources for `film/explain`,web.ExplainRoute,MAX_BYTES,1048576,MiB",
-    "Time to open the store,node.Store,TIMEOUT_MILLIS,60000,minutes",
+    "Time to open the store,node.runtime.Store,TIMEOUT_MILLIS,60000,minutes",
   })
   void eachLimitInALargerUnitMatchesItsConstant(
       String what, String type, String constant, long factor, String unit) throws Exception {

@@ -1,8 +1,8 @@
 package io.gossip;
 
 import io.gossip.node.GossipOptions;
-import io.gossip.node.OptionValues;
-import io.gossip.node.StateDefaults;
+import io.gossip.node.runtime.OptionValues;
+import io.gossip.node.runtime.StateDefaults;
 import io.gossip.protocol.Setting;
 import java.io.IOException;
 import java.nio.file.Files;

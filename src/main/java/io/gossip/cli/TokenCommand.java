@@ -7,7 +7,7 @@ import io.gossip.cli.common.WrongUsage;
 import io.gossip.config.SettingText;
 import io.gossip.config.input.TextFile;
 import io.gossip.member.internal.Printable;
-import io.gossip.web.ApiToken;
+import io.gossip.web.auth.ApiToken;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -8,6 +8,7 @@ import io.gossip.bus.QueryRequest;
 import io.gossip.bus.internal.Addresses;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.RequestHandlers;
+import io.gossip.client.internal.SafeHandlers;
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -2,6 +2,7 @@ package io.gossip.client;
 
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.MemberJson;
+import io.gossip.client.internal.SafeHandlers;
 import io.gossip.isolation.Contexts;
 import io.gossip.member.MemberEvent;
 import io.vertx.core.Context;

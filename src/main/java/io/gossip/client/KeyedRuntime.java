@@ -12,6 +12,8 @@ import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.calls.CallRecorder;
+import io.gossip.client.internal.GroupFeed;
+import io.gossip.client.internal.GroupFollower;
 import io.gossip.isolation.Contexts;
 import io.gossip.keyed.Announcement;
 import io.gossip.keyed.Departure;

@@ -1,5 +1,6 @@
 package io.gossip.client;
 
+import io.gossip.client.internal.SafeHandlers;
 import io.gossip.isolation.Contexts;
 import io.gossip.member.internal.Printable;
 import io.gossip.singleton.Election;

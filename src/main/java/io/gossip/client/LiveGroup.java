@@ -4,6 +4,7 @@ import io.gossip.assembly.ContextScheduler;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.internal.DirectRequest;
+import io.gossip.client.internal.SafeHandlers;
 import io.gossip.keyed.FailureBatcher;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;

@@ -9,6 +9,8 @@ import io.gossip.bus.internal.LeadRequest;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.calls.CallRecorder;
+import io.gossip.client.internal.GroupFeed;
+import io.gossip.client.internal.GroupFollower;
 import io.gossip.isolation.Contexts;
 import io.gossip.keyed.SeedSearch;
 import io.gossip.member.Bytes;

@@ -3,6 +3,7 @@ package io.gossip.node;
 import io.gossip.config.input.OptionRule;
 import io.gossip.member.Dialect;
 import io.gossip.member.HostAndPort;
+import io.gossip.node.internal.Rule;
 import io.gossip.wire.TagCodecs;
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;

@@ -2,6 +2,7 @@ package io.gossip.node;
 
 import io.gossip.config.input.OptionRule;
 import io.gossip.member.HostAndPort;
+import io.gossip.node.internal.Rule;
 import io.gossip.protocol.Setting;
 
 /**

@@ -1,5 +1,6 @@
 package io.gossip.node;
 
+import io.gossip.node.internal.Rule;
 import io.gossip.protocol.Setting;
 
 /**

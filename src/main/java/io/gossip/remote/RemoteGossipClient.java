@@ -1,6 +1,7 @@
 package io.gossip.remote;
 
 import io.gossip.member.HostAndPort;
+import io.gossip.remote.internal.SocketGossipClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 

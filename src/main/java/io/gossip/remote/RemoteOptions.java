@@ -1,5 +1,6 @@
 package io.gossip.remote;
 
+import io.gossip.remote.internal.RemoteWire;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.gossip.shareddata;
 
 import io.gossip.integration.cluster.Agreement;
-import io.gossip.node.SharedDataAdmin;
+import io.gossip.node.runtime.SharedDataAdmin;
 import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;

@@ -6,7 +6,7 @@ import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.keyed.MinorityWait;
 import io.gossip.member.Bytes;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import io.gossip.shareddata.calls.ObservedCalls;
 import io.gossip.shareddata.nodes.ClusterNodes;
 import io.gossip.shareddata.replicated.ProblemReporter;

@@ -6,7 +6,7 @@ import io.gossip.bus.internal.LocalBus;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.isolation.Contexts;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import io.gossip.shareddata.nodes.ClusterNodes;
 import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Context;

@@ -2,7 +2,7 @@ package io.gossip.shareddata;
 
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.PostgresAgreement;
-import io.gossip.node.SharedDataAdmin;
+import io.gossip.node.runtime.SharedDataAdmin;
 import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Future;
 

@@ -3,7 +3,7 @@ package io.gossip.shareddata;
 import io.gossip.assembly.LocalMember;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import io.gossip.shareddata.nodes.ClusterNodes;
 import io.gossip.shareddata.nodes.InnerPeer;
 import io.gossip.shareddata.replicated.DataDirectory;

@@ -2,7 +2,7 @@ package io.gossip.shareddata;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.SnapshotRequest;
-import io.gossip.node.SharedDataAdmin;
+import io.gossip.node.runtime.SharedDataAdmin;
 import io.gossip.raft.Consensus;
 import io.gossip.raft.data.Backup;
 import io.gossip.raft.model.GroupView;

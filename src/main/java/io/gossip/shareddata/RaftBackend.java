@@ -1,6 +1,6 @@
 package io.gossip.shareddata;
 
-import io.gossip.node.SharedDataAdmin;
+import io.gossip.node.runtime.SharedDataAdmin;
 import io.gossip.shareddata.nodes.InnerPeer;
 import io.gossip.shareddata.replicated.RaftAgreement;
 import io.gossip.shareddata.replicated.RaftHost;

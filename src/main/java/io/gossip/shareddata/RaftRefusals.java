@@ -4,7 +4,7 @@ import io.gossip.bus.MessageHeard;
 import io.gossip.bus.internal.ClusterMessage;
 import io.gossip.bus.internal.JsonEnvelope;
 import io.gossip.member.MemberEvent;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import io.gossip.raft.Consensus;
 import io.gossip.raft.model.Host;
 import io.gossip.shareddata.replicated.RaftPeer;

@@ -2,6 +2,7 @@ package io.gossip.storage;
 
 import io.gossip.storage.sqlite.IntegrityCheck;
 import io.gossip.storage.sqlite.SqliteFile;
+import io.gossip.storage.sqlite.SqliteLibrary;
 import io.gossip.storage.sqlite.SqliteStore;
 import io.gossip.storage.store.Batch;
 import io.gossip.storage.store.FileGuard;

@@ -2,6 +2,7 @@ package io.gossip.web;
 
 import io.gossip.isolation.JsonFormat;
 import io.gossip.isolation.Workers;
+import io.gossip.web.bundle.PageBundle;
 import io.gossip.web.http.Asset;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

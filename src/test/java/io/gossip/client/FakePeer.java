@@ -24,7 +24,7 @@ import java.util.Map;
 /**
  * Serves a peer's addresses from a map; everything on the test's own calls, which hold its lock.
  */
-final class FakePeer {
+public final class FakePeer {
   private final LocalBus bus;
   private final Addresses addresses;
   private final String run;
@@ -34,7 +34,7 @@ final class FakePeer {
   private int listings;
   private int muted;
 
-  FakePeer(Vertx vertx, Addresses addresses, String run) {
+  public FakePeer(Vertx vertx, Addresses addresses, String run) {
     this.bus = new LocalBus(vertx);
     this.addresses = addresses;
     this.run = run;

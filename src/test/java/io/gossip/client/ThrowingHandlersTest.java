@@ -8,6 +8,8 @@ import io.gossip.bus.SampleMembers;
 import io.gossip.bus.internal.Addresses;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.MemberJson;
+import io.gossip.client.internal.GroupFeed;
+import io.gossip.client.internal.GroupFollower;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;

@@ -10,6 +10,7 @@ import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.StateEntry;
+import io.gossip.node.runtime.GossipNode;
 import io.gossip.node.stats.MonotonicClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

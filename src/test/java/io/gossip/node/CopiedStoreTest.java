@@ -18,6 +18,7 @@ import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
+import io.gossip.node.runtime.DefaultName;
 import io.gossip.storage.StorageOptions;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.node.runtime.OptionValues;
 import io.gossip.protocol.Detection;
 import io.gossip.protocol.Operations;
 import io.gossip.protocol.ProtocolConfig;

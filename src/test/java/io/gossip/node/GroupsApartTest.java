@@ -18,6 +18,8 @@ import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
 import io.gossip.member.MemberDetails;
 import io.gossip.member.MemberState;
+import io.gossip.node.runtime.GossipNode;
+import io.gossip.node.runtime.Remembered;
 import io.gossip.remote.RemoteGossipClient;
 import io.gossip.remote.RemoteMembers;
 import io.gossip.remote.RemoteOptions;

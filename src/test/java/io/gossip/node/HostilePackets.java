@@ -38,19 +38,19 @@ import java.util.SplittableRandom;
  * Makes packets that are random, or valid ones with a few bytes changed. What a packet makes a peer
  * send stays on this host: a packet that names any other address is thrown away.
  */
-final class HostilePackets {
+public final class HostilePackets {
   private static final PacketCodec CODEC = new PacketCodec(WireOptions.PLAIN);
   private static final MessageCodec MESSAGES = new MessageCodec();
 
   private final SplittableRandom random;
   private final String target;
 
-  HostilePackets(long seed, String target) {
+  public HostilePackets(long seed, String target) {
     this.random = new SplittableRandom(seed);
     this.target = target;
   }
 
-  byte[] next() {
+  public byte[] next() {
     while (true) {
       byte[] packet = random.nextInt(4) == 0 ? noise() : mutated(valid());
       if (CODEC.open(packet).messages().stream().allMatch(HostilePackets::staysHere)) {
@@ -59,7 +59,7 @@ final class HostilePackets {
     }
   }
 
-  MemberAddress sender() {
+  public MemberAddress sender() {
     return address();
   }
 

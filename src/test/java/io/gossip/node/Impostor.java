@@ -26,21 +26,21 @@ import java.util.Base64;
 import java.util.List;
 
 /** An attacker on loopback that has the cluster key, is not a member, and uses a member's name. */
-final class Impostor implements AutoCloseable {
+public final class Impostor implements AutoCloseable {
   private static final int ANSWER_MILLIS = 10_000;
 
   private final DatagramSocket socket;
   private final PacketCodec packets;
   private final SerfCodec serf = new SerfCodec();
 
-  Impostor(String groupKey) throws IOException {
+  public Impostor(String groupKey) throws IOException {
     socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
     socket.setSoTimeout(ANSWER_MILLIS);
     packets = new PacketCodec(WireOptions.PLAIN.withKeyring(Keyring.ofBase64(List.of(groupKey))));
   }
 
   /** Asks a peer to install a key, and waits for its answer. */
-  KeyResponse install(String key, String inTheNameOf, int port) throws IOException {
+  public KeyResponse install(String key, String inTheNameOf, int port) throws IOException {
     Bytes request = serf.encode(new KeyRequest(Bytes.wrap(Base64.getDecoder().decode(key))));
     Bytes here = Bytes.wrap(socket.getLocalAddress().getAddress());
     Query query =
@@ -72,7 +72,7 @@ final class Impostor implements AutoCloseable {
   }
 
   /** Sends a peer a forged state change of another member. */
-  void write(String key, String value, String inTheNameOf, int port) throws IOException {
+  public void write(String key, String value, String inTheNameOf, int port) throws IOException {
     StateVersion version = new StateVersion(System.currentTimeMillis() + 60_000, 1);
     StateDelta.Item item = new StateDelta.Item(key, Bytes.ofText(value), version, 0, "");
     StateVersion zero = StateVersion.ZERO;

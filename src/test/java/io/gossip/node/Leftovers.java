@@ -20,7 +20,7 @@ public final class Leftovers {
   }
 
   /** Waits until the number of timers is back at its earlier value, apart from this wait's own. */
-  static void awaitTimers(Vertx vertx, int before) throws Exception {
+  public static void awaitTimers(Vertx vertx, int before) throws Exception {
     Waiting.until(
         vertx, 20, () -> Future.succeededFuture(timers(vertx)), left -> left <= before + 1);
   }

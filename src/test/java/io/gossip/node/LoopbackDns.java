@@ -24,7 +24,7 @@ public final class LoopbackDns {
   private final Map<String, List<Buffer>> records = new ConcurrentHashMap<>();
   private final DatagramSocket socket;
 
-  LoopbackDns(Vertx vertx) throws Exception {
+  public LoopbackDns(Vertx vertx) throws Exception {
     this(vertx, "127.0.0.1");
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.gossip.bus.Schemas;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.StateEntry;
+import io.gossip.node.runtime.GossipNode;
 import io.gossip.peer.ViewKey;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

@@ -10,14 +10,14 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
 
 /** Sends event bus requests to test peers and checks their outcomes. */
-final class Replies {
+public final class Replies {
   private Replies() {}
 
-  static Future<JsonObject> request(LoopbackPeers peers, String address, JsonObject body) {
+  public static Future<JsonObject> request(LoopbackPeers peers, String address, JsonObject body) {
     return peers.vertx().eventBus().<JsonObject>request(address, body).map(reply -> reply.body());
   }
 
-  static ReplyException assertFails(int code, String text, Future<?> result) {
+  public static ReplyException assertFails(int code, String text, Future<?> result) {
     ReplyException failure = assertThrows(ReplyException.class, () -> await(result));
     assertEquals(code, failure.failureCode(), failure.getMessage());
     assertTrue(String.valueOf(failure.getMessage()).contains(text), failure.getMessage());

@@ -21,14 +21,14 @@ import java.net.SocketException;
 import java.util.Arrays;
 
 /** The ports of a member that receives traffic and never responds. */
-final class SilentMember implements AutoCloseable {
+public final class SilentMember implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 10_000;
 
-  final MemberAddress address;
+  public final MemberAddress address;
   private final ServerSocket tcp;
   private final DatagramSocket udp;
 
-  SilentMember() throws IOException {
+  public SilentMember() throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     address = MemberAddress.of(loopback, LoopbackPorts.next());
     tcp = new ServerSocket(address.port(), 50, loopback);
@@ -37,23 +37,23 @@ final class SilentMember implements AutoCloseable {
     udp.setSoTimeout(TIMEOUT_MILLIS);
   }
 
-  HostAndPort host() {
+  public HostAndPort host() {
     return new HostAndPort(address.host(), address.port());
   }
 
   /** Accepts a connection and waits for its first byte. */
-  Socket accept() throws IOException {
+  public Socket accept() throws IOException {
     Socket socket = tcp.accept();
     socket.setSoTimeout(TIMEOUT_MILLIS);
     assertThat(socket.getInputStream().read()).isNotNegative();
     return socket;
   }
 
-  Query receiveQuery() throws IOException {
+  public Query receiveQuery() throws IOException {
     return (Query) new SerfCodec().decode(receive(UserMessage.class).payload()).orElseThrow();
   }
 
-  <M extends GossipMessage> M receive(Class<M> type) throws IOException {
+  public <M extends GossipMessage> M receive(Class<M> type) throws IOException {
     for (int i = 0; i < 100; i++) {
       DatagramPacket packet = new DatagramPacket(new byte[2_000], 2_000);
       udp.receive(packet);
@@ -68,7 +68,7 @@ final class SilentMember implements AutoCloseable {
   }
 
   /** Fails with a timeout unless the other side closes or resets the connection. */
-  static void assertClosed(Socket socket) throws IOException {
+  public static void assertClosed(Socket socket) throws IOException {
     socket.setSoTimeout(TIMEOUT_MILLIS);
     try {
       socket.getInputStream().readAllBytes();

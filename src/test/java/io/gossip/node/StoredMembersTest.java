@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.member.MemberState;
+import io.gossip.node.runtime.GossipNode;
 import io.gossip.storage.StorageOptions;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;

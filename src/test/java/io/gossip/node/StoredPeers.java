@@ -15,20 +15,20 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Starts and stops peers that each have a real store, named after their event bus address. */
-final class StoredPeers {
-  final LoopbackPeers peers = new LoopbackPeers();
+public final class StoredPeers {
+  public final LoopbackPeers peers = new LoopbackPeers();
   private final Path folder;
   private final StorageOptions storage;
   private final Map<String, String> stores = new HashMap<>();
   private final Map<String, GossipVerticle> running = new HashMap<>();
 
   /** Later changes to the storage options apply to the stores that start afterwards. */
-  StoredPeers(Path folder, StorageOptions storage) {
+  public StoredPeers(Path folder, StorageOptions storage) {
     this.folder = folder;
     this.storage = storage;
   }
 
-  static GossipOptions options(String name, GossipVerticle... seeds) {
+  public static GossipOptions options(String name, GossipVerticle... seeds) {
     return LoopbackPeers.quick(name)
         .setStorage(true)
         .setSeeds(Stream.of(seeds).map(seed -> "127.0.0.1:" + seed.actualPort()).toList());
@@ -44,14 +44,14 @@ final class StoredPeers {
     stores.put(address, within(30, peers.vertx().deployVerticle(new StorageVerticle(options))));
   }
 
-  GossipVerticle start(GossipOptions options) throws Exception {
+  public GossipVerticle start(GossipOptions options) throws Exception {
     startStore(options.getAddress());
     GossipVerticle peer = peers.start(options);
     running.put(options.getAddress(), peer);
     return peer;
   }
 
-  void stop(String address) throws Exception {
+  public void stop(String address) throws Exception {
     within(30, peers.vertx().undeploy(running.remove(address).deploymentID()));
     within(30, peers.vertx().undeploy(stores.remove(address)));
   }

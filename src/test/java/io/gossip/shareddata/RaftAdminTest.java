@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.bus.internal.SnapshotRequest;
 import io.gossip.integration.cluster.PostgresAgreement;
-import io.gossip.node.SharedDataAdmin;
+import io.gossip.node.runtime.SharedDataAdmin;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.pgclient.PgBuilder;

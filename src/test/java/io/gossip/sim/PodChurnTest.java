@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.HeldNames;
 import io.gossip.LongSimulation;
-import io.gossip.client.ServicePorts;
+import io.gossip.client.internal.ServicePorts;
 import io.gossip.member.MemberState;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.state.StateConfig;

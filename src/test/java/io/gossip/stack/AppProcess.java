@@ -16,7 +16,7 @@ import io.gossip.keyed.SeedSearch;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import io.gossip.node.stats.MemberReport;
 import io.gossip.node.stats.PeerStats;
 import io.gossip.sim.SimPeer;

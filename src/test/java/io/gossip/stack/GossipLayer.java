@@ -8,7 +8,7 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import io.gossip.peer.Peer;
 import io.gossip.sim.SimPeer;
 import io.vertx.core.Future;

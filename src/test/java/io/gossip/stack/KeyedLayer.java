@@ -22,7 +22,7 @@ import io.gossip.keyed.Transfer;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.ReplyException;

@@ -10,7 +10,7 @@ import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import io.gossip.singleton.Answer;
 import io.gossip.singleton.Candidate;
 import io.gossip.singleton.Encoding;

@@ -11,6 +11,7 @@ import io.gossip.OnOldestVertx;
 import io.gossip.Platform;
 import io.gossip.Slow;
 import io.gossip.config.Logged;
+import io.gossip.storage.sqlite.SqliteLibrary;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.File;

@@ -9,6 +9,7 @@ import io.gossip.config.Logged;
 import io.gossip.harness.Poll;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.node.LoopbackPeers;
+import io.gossip.web.auth.ApiToken;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;

@@ -9,6 +9,8 @@ import io.gossip.bus.JoinResult;
 import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.internal.Addresses;
 import io.gossip.bus.internal.LocalBus;
+import io.gossip.web.auth.ApiToken;
+import io.gossip.web.auth.PasswordHash;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;

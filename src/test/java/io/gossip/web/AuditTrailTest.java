@@ -14,6 +14,7 @@ import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
+import io.gossip.web.auth.PasswordHash;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;

@@ -26,6 +26,7 @@ import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
+import io.gossip.web.auth.PasswordHash;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

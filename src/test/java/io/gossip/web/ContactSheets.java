@@ -8,6 +8,7 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ScreenshotAnimations;
 import com.microsoft.playwright.options.ScreenshotType;
+import io.gossip.web.auth.PasswordHash;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,6 +9,7 @@ import com.microsoft.playwright.options.Cookie;
 import examples.MountedDashboard;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.web.auth.PasswordHash;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.PemKeyCertOptions;

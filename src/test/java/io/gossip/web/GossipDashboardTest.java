@@ -14,6 +14,7 @@ import io.gossip.Slow;
 import io.gossip.cli.Console;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.web.auth.PasswordHash;
 import io.gossip.web.http.BodyWriter;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;

@@ -11,6 +11,7 @@ import io.gossip.Slow;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.storage.StorageOptions;
 import io.gossip.storage.StorageVerticle;
+import io.gossip.web.auth.PasswordHash;
 import io.gossip.web.auth.UserLoginLimit;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetClient;

@@ -13,6 +13,7 @@ import io.gossip.bus.Schemas;
 import io.gossip.node.Waiting;
 import io.gossip.web.auth.Login;
 import io.gossip.web.auth.LoginLimit;
+import io.gossip.web.auth.PasswordHash;
 import io.gossip.web.auth.Users;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

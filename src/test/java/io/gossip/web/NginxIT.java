@@ -8,6 +8,7 @@ import com.microsoft.playwright.options.Cookie;
 import io.gossip.WrittenPage;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.web.auth.PasswordHash;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.json.JsonObject;

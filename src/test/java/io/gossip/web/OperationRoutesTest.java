@@ -8,6 +8,7 @@ import io.gossip.Slow;
 import io.gossip.bus.internal.HttpRoute;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.Operation;
+import io.gossip.web.auth.PasswordHash;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

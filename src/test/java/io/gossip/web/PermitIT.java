@@ -7,6 +7,7 @@ import com.microsoft.playwright.Locator;
 import io.gossip.bus.Schemas;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.web.auth.PasswordHash;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;

@@ -10,6 +10,8 @@ import io.gossip.Slow;
 import io.gossip.bus.Schemas;
 import io.gossip.bus.internal.Addresses;
 import io.gossip.node.Waiting;
+import io.gossip.web.auth.ApiToken;
+import io.gossip.web.auth.PasswordHash;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

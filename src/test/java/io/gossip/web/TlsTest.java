@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.Slow;
 import io.gossip.node.Waiting;
 import io.gossip.web.auth.Login;
+import io.gossip.web.auth.PasswordHash;
 import io.gossip.web.tls.TlsFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

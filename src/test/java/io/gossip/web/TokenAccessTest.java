@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.Slow;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.member.MemberState;
+import io.gossip.web.auth.ApiToken;
+import io.gossip.web.auth.PasswordHash;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;

@@ -5,7 +5,7 @@ import io.gossip.config.Sections;
 import io.gossip.config.SettingLayers;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.GossipOptions;
-import io.gossip.node.OptionValues;
+import io.gossip.node.runtime.OptionValues;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;
 import java.nio.file.Path;

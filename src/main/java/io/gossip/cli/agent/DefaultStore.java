@@ -1,8 +1,8 @@
 package io.gossip.cli.agent;
 
 import io.gossip.cli.common.WrongUsage;
-import io.gossip.node.DefaultName;
 import io.gossip.node.GossipOptions;
+import io.gossip.node.runtime.DefaultName;
 import io.gossip.storage.StorageOptions;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.gossip.cli.doctor;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.internal.QuorumStatus;
-import io.gossip.remote.CalledBack;
-import io.gossip.remote.PeerProbe;
+import io.gossip.remote.internal.CalledBack;
+import io.gossip.remote.internal.PeerProbe;
 
 /**
  * Whether the peer reaches this host over TCP, its time and its Raft quorum; only our own peers

@@ -2,10 +2,10 @@ package io.gossip.cli.doctor;
 
 import io.gossip.cli.common.GroupFlags;
 import io.gossip.member.MemberAddress;
-import io.gossip.remote.PeerProbe;
-import io.gossip.remote.RemoteNode;
 import io.gossip.remote.RemoteOptions;
-import io.gossip.remote.Trouble;
+import io.gossip.remote.internal.PeerProbe;
+import io.gossip.remote.internal.RemoteNode;
+import io.gossip.remote.internal.Trouble;
 import io.vertx.core.Vertx;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.gossip.cli.doctor;
 
 import io.gossip.member.MemberAddress;
-import io.gossip.remote.PeerProbe;
-import io.gossip.remote.RemoteNode;
+import io.gossip.remote.internal.PeerProbe;
+import io.gossip.remote.internal.RemoteNode;
 import java.util.Comparator;
 import java.util.List;
 

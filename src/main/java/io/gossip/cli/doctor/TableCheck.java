@@ -2,7 +2,7 @@ package io.gossip.cli.doctor;
 
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
-import io.gossip.remote.RemoteNode;
+import io.gossip.remote.internal.RemoteNode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

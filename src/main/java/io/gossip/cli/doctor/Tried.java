@@ -1,7 +1,7 @@
 package io.gossip.cli.doctor;
 
-import io.gossip.remote.ProbeFailure;
-import io.gossip.remote.Trouble;
+import io.gossip.remote.internal.ProbeFailure;
+import io.gossip.remote.internal.Trouble;
 import io.vertx.core.Future;
 import java.util.concurrent.TimeUnit;
 

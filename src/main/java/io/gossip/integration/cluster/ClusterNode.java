@@ -17,7 +17,7 @@ import io.gossip.integration.cluster.eventbus.Routing;
 import io.gossip.integration.cluster.eventbus.SelectorUpdates;
 import io.gossip.integration.cluster.eventbus.SingletonMoves;
 import io.gossip.member.Bytes;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import io.gossip.shareddata.DataNode;
 import io.gossip.shareddata.PeerData;
 import io.gossip.shareddata.nodes.InnerPeer;

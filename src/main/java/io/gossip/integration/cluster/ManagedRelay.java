@@ -1,6 +1,6 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.node.RelayClaim;
+import io.gossip.node.runtime.RelayClaim;
 import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -4,6 +4,7 @@ import io.gossip.client.GossipClient;
 import io.gossip.client.Register;
 import io.gossip.client.SharedRegister;
 import io.gossip.client.StateClient;
+import io.gossip.integration.config.internal.GossipConfigStoreFactory;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.gossip.integration.discovery;
 
 import io.gossip.bus.StateJson;
-import io.gossip.client.GroupFollower;
-import io.gossip.client.ServicePorts;
+import io.gossip.client.internal.GroupFollower;
+import io.gossip.client.internal.ServicePorts;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;

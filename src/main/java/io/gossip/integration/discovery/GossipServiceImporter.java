@@ -1,7 +1,7 @@
 package io.gossip.integration.discovery;
 
 import io.gossip.client.GossipClient;
-import io.gossip.client.GroupFeed;
+import io.gossip.client.internal.GroupFeed;
 import io.gossip.member.internal.Printable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

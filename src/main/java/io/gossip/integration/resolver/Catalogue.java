@@ -1,7 +1,7 @@
 package io.gossip.integration.resolver;
 
-import io.gossip.client.GroupFollower;
-import io.gossip.client.ServicePorts;
+import io.gossip.client.internal.GroupFollower;
+import io.gossip.client.internal.ServicePorts;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;

@@ -1,7 +1,7 @@
 package io.gossip.integration.resolver;
 
 import io.gossip.client.GossipClient;
-import io.gossip.client.GroupFeed;
+import io.gossip.client.internal.GroupFeed;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

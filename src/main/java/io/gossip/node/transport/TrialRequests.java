@@ -11,7 +11,7 @@ import io.gossip.message.NodeState;
 import io.gossip.message.Ping;
 import io.gossip.message.PushPull;
 import io.gossip.message.Source;
-import io.gossip.remote.StreamRequest;
+import io.gossip.remote.internal.StreamRequest;
 import io.gossip.wire.MessageCodec;
 import io.gossip.wire.StreamCodec;
 import io.vertx.core.Future;

@@ -10,7 +10,7 @@ import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.EventReasons;
 import io.gossip.member.internal.Newest;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

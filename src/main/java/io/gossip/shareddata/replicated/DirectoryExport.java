@@ -7,7 +7,7 @@ import io.gossip.raft.store.StoredReplica;
 import io.gossip.raft.store.StoredState;
 import io.gossip.shareddata.replicated.StorageErrors.Damage;
 import io.gossip.shareddata.replicated.StorageErrors.InUse;
-import io.gossip.storage.SqliteLibrary;
+import io.gossip.storage.sqlite.SqliteLibrary;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

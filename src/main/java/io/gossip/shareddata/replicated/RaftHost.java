@@ -14,7 +14,7 @@ import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.PeerProblems;
 import io.gossip.member.internal.Problem;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import io.gossip.raft.Consensus;
 import io.gossip.raft.message.Fragments;
 import io.gossip.raft.model.ByteWriter;

@@ -5,7 +5,7 @@ import io.gossip.member.Bytes;
 import io.gossip.node.stats.Histogram;
 import io.gossip.raft.store.Disk;
 import io.gossip.raft.store.StoredState;
-import io.gossip.storage.SqliteLibrary;
+import io.gossip.storage.sqlite.SqliteLibrary;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

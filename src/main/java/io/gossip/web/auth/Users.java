@@ -2,7 +2,6 @@ package io.gossip.web.auth;
 
 import io.gossip.config.input.SecretFile;
 import io.gossip.isolation.Workers;
-import io.gossip.web.PasswordHash;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;

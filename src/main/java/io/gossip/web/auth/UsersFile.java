@@ -1,7 +1,6 @@
 package io.gossip.web.auth;
 
 import io.gossip.config.input.TextFile;
-import io.gossip.web.PasswordHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.interop.LoopbackPorts;
-import io.gossip.node.GossipNode;
 import io.gossip.node.GossipOptions;
+import io.gossip.node.runtime.GossipNode;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

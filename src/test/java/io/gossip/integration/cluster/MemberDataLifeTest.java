@@ -22,7 +22,7 @@ import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.Bytes;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
-import io.gossip.node.NodeState;
+import io.gossip.node.runtime.NodeState;
 import io.gossip.raft.model.ByteReader;
 import io.gossip.raft.model.ByteWriter;
 import io.gossip.raft.model.Endpoint;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.member.HostAndPort;
 import io.gossip.message.ErrorReply;
-import io.gossip.node.GossipNode;
 import io.gossip.node.LoopbackPeers;
+import io.gossip.node.runtime.GossipNode;
 import io.gossip.wire.StreamCodec;
 import io.gossip.wire.WireOptions;
 import io.vertx.core.Future;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.storage.SqliteLibrary;
 import io.gossip.storage.store.FileGuard;
 import io.gossip.storage.store.FileOwner;
 import io.gossip.storage.store.NotOurs;

@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.eventbus;
 
 import io.gossip.member.MemberEvent;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import io.vertx.core.spi.cluster.NodeInfo;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

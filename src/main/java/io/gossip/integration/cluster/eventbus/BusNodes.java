@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Modified only on the peer's context; readable from any thread.
  */
-public final class BusNodes implements io.gossip.node.NodeListener {
+public final class BusNodes implements io.gossip.node.runtime.NodeListener {
   private static final Logger LOG =
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
   private static final int MAX_PROBEABLE = 10_000;

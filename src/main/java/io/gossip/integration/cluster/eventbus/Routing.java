@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.member.MemberEvent;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.DeliveryContext;

@@ -8,7 +8,7 @@ import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
-import io.gossip.node.NodeListener;
+import io.gossip.node.runtime.NodeListener;
 import io.gossip.singleton.Marker;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
