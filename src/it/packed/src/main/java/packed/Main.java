@@ -1,10 +1,7 @@
 package packed;
 
 import io.gossip.app.Gossip;
-import io.gossip.config.input.ConfigReader;
 import io.gossip.client.GossipClient;
-import io.gossip.node.GossipOptions;
-import io.gossip.storage.StorageOptions;
 import io.gossip.web.WebOptions;
 import io.gossip.web.WebVerticle;
 import io.vertx.core.Vertx;
@@ -47,14 +44,16 @@ public final class Main {
   }
 
   private static void run(Path file, List<String> storedKeys) throws Exception {
-    Vertx vertx = Vertx.vertx();    // The relocated YAML parser must work in every packaging.
+    Vertx vertx = Vertx.vertx();
+    // The relocated YAML parser must work in every packaging.
     Path yaml = file.resolveSibling("peer.yaml");
-    Files.writeString(yaml, "name: ann\nhost: 127.0.0.1\nport: 0\n");
-    GossipOptions options = new GossipOptions(ConfigReader.of(GossipOptions.class).read(yaml));
+    Files.writeString(
+        yaml, "gossip: {name: ann, host: 127.0.0.1, port: 0}\nstorage: {file: '" + file + "'}\n");
+    System.setProperty("vertx.gossip.config", yaml.toString());
     WebVerticle web =
         new WebVerticle(new WebOptions().setReading("open").setHost("127.0.0.1").setPort(0));
     try {
-      Gossip.start(vertx, new StorageOptions().setFile(file.toString()), options, null)
+      Gossip.start(vertx)
           .compose(member -> vertx.deployVerticle(web))
           .await(60, TimeUnit.SECONDS);
       HttpClient http = vertx.createHttpClient();
