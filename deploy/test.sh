@@ -186,7 +186,7 @@ platform_stages() {
   while read -r version home; do
     [ -n "$version" ] || continue
     stage "Unit tests on Java $version" tests test \
-      'io.gossip.bus.*Test,GossipVerticleTest,SharedStateTest,NativeTransportTest,BusyThreadsTest' surefire:test "-Djvm=$home/bin/java"
+      'io.gossip.bus.**.*Test,GossipVerticleTest,SharedStateTest,NativeTransportTest,BusyThreadsTest' surefire:test "-Djvm=$home/bin/java"
     stage "Integration tests on Java $version" integration_tests DemoIT,LauncherIT,HttpClientIT "-Djvm=$home/bin/java"
   done <<<"$jdks"
 }
@@ -203,7 +203,7 @@ windows_stages() {
   local missing cli=io.gossip.cli storage=io.gossip.storage cluster=io.gossip.integration.cluster
   missing=$(src/build/windows.sh --check) || { record skipped 'Tests under Wine' "$missing" && return; }
   stage 'Quick tests' under_wine '' '-Dgroups=!io.gossip.Slow & !simulation'
-  stage 'Slow tests' under_wine "$storage,$cli,$cluster.replicated.DeletedFilesTest" -Dgroups=io.gossip.Slow
+  stage 'Slow tests' under_wine "$storage,$cli,io.gossip.shareddata.replicated.DeletedFilesTest" -Dgroups=io.gossip.Slow
   stage 'Integration tests' under_wine \
     "examples.KilledAppIT,$cli.JsonEncodingIT,$storage.KilledStoreIT,$cluster.KilledNodeIT"
 }

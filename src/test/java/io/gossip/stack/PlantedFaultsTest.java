@@ -63,7 +63,7 @@ class PlantedFaultsTest {
 
   @Test
   void tokensThatStartAgainAfterADataLoss() throws Exception {
-    plant("integration/cluster/data/Rosters", "return fenced.fence();", "return previous + 1;");
+    plant("shareddata/Rosters", "return fenced.fence();", "return previous + 1;");
     assertReports(
         Rule.TOKENS_RISE,
         99,
@@ -102,7 +102,7 @@ class PlantedFaultsTest {
 
   @Test
   void raftThatStartsBeforeTheJoin() throws Exception {
-    plant("integration/cluster/replicated/RaftHost", "unused || !started", "unused");
+    plant("shareddata/replicated/RaftHost", "unused || !started", "unused");
     assertReports(Scenario.RAFT_IS_INSPECTED_DURING_THE_JOIN);
   }
 
@@ -154,7 +154,7 @@ class PlantedFaultsTest {
   @Test
   void anIncrementThatIsNotAtomic() throws Exception {
     plant(
-        "integration/cluster/replicated/RaftCounter",
+        "shareddata/replicated/RaftCounter",
         "agreement.ask(Operation.add(name, value)).map(Outcome::number)",
         "get().compose(old -> compareAndSet(old, old + value).map(old + value))");
     assertReports(Rule.COUNTS_UNIQUE, 10, run -> run.setup.raft());
@@ -177,7 +177,7 @@ class PlantedFaultsTest {
 
   @Test
   void healthThatIgnoresKeyedServicesAndSingletons() throws Exception {
-    plant("bus/internal/Monitoring", "CallProblems.of(calls, member, now())", "List.of()");
+    plant("assembly/Monitoring", "CallProblems.of(calls, member, now())", "List.of()");
     assertReports(Rule.HEALTH_SHOWS_SERVICES, 103, run -> run.setup.backend() == Backend.NONE);
   }
 
