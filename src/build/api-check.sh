@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Fails if code that was compiled against an earlier release would not link with this build. Compiles
-# that release from the Git history and compares the API packages with japicmp.
+# that release from the Git history and compares the exported packages with japicmp.
 # usage: src/build/api-check.sh [COMMIT], by default the latest release
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -25,14 +25,11 @@ fi
 jar -cf "$out/old.jar" -C "$old" .
 jar -cf "$out/new.jar" -C target/classes .
 
-# The packages of the API, including their internal types.
-packages=$(sed -n 's/^api \(.*\)\.[^.]*$/\1/p' src/main/module/public-types.txt | sort -u | paste -s -d ';' -)
-# The changelog lists this removal. Compiled code contains the value of a constant, so it still links.
-removed='io.gossip.integration.cluster.GossipClusterOptions#DEFAULT_EXPECT_NODES'
+packages=$(sed -n 's/^ *exports \(.*\);$/\1/p' src/main/module/module-info.java | paste -s -d ';' -)
 libraries=$(src/build/classpath.sh pom.xml)
 java -cp "$(src/build/classpath.sh src/build/api/pom.xml)" japicmp.JApiCmp \
   --old "$out/old.jar" --old-classpath "$out/old.jar:$libraries" \
   --new "$out/new.jar" --new-classpath "$out/new.jar:$libraries" \
-  --include "$packages;io.gossip.cli.Main" --include-exclusively --exclude "$removed" \
+  --include "$packages" --include-exclusively \
   --only-incompatible --error-on-binary-incompatibility
 echo "The API is compatible with $release"

@@ -43,9 +43,7 @@ open module io.gossip {
 
   exports io.gossip.app;
   exports io.gossip.bus;
-  exports io.gossip.cli;
   exports io.gossip.client;
-  exports io.gossip.integration;
   exports io.gossip.integration.cluster;
   exports io.gossip.integration.config;
   exports io.gossip.integration.discovery;
@@ -53,19 +51,11 @@ open module io.gossip {
   exports io.gossip.integration.metrics;
   exports io.gossip.integration.resolver;
   exports io.gossip.member;
-  exports io.gossip.message;
-  exports io.gossip.message.serf;
   exports io.gossip.node;
-  exports io.gossip.peer;
-  exports io.gossip.protocol;
   exports io.gossip.remote;
-  exports io.gossip.serf;
-  exports io.gossip.sim;
-  exports io.gossip.state;
   exports io.gossip.storage;
   exports io.gossip.testing;
   exports io.gossip.web;
-  exports io.gossip.wire;
 
   uses io.vertx.core.spi.VertxServiceProvider;
 

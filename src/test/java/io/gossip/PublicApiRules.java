@@ -11,26 +11,31 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The code agrees with the list of public types, from which the build selects the Javadoc. */
+/** The exported packages hold the API, and nothing else. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class PublicApiRules {
-  private static final Path LIST = Path.of("src/main/module/public-types.txt");
+  /** Vert.x generates the converters, and loads the provider, as public classes. */
+  private static final String PUBLIC_FOR_VERTX =
+      ".*\\.(\\w+OptionsConverter|GossipServiceProvider)";
 
   private final JavaClasses main;
-  private final Set<String> listed = find(LIST, "^(?:api|internal) (\\S+)$");
-  private final Set<String> api = find(LIST, "^api (\\S+)$");
-  private final Set<String> apiPackages = find(LIST, "^api (\\S+)\\.");
   private final Set<String> exports =
-      find(LIST.resolveSibling("module-info.java"), "^ *exports ([\\w.]+);");
+      find(Path.of("src/main/module/module-info.java"), "^ *exports ([\\w.]+);");
   private final List<JavaClass> exported;
 
   PublicApiRules(JavaClasses main) {
@@ -39,30 +44,34 @@ abstract class PublicApiRules {
   }
 
   @Test
-  void exactlyTheListedTypesArePublic() {
-    List<String> names = exported.stream().map(JavaClass::getName).toList();
-    assertThat(names.stream().filter(name -> !listed.contains(name)))
-        .as(
-            "make these types package-private, move them to an unexported package, or, if they are for applications, add them as \"api\" to %s",
-            LIST)
-        .isEmpty();
-    assertThat(listed.stream().filter(name -> !names.contains(name)))
-        .as("keep these types public if they were released; otherwise remove them from %s", LIST)
+  void everyExportedTypeIsShownOrInTheSignatureOfOneThatIs() throws IOException {
+    Set<String> words = shownWords();
+    Set<JavaClass> api = new HashSet<>();
+    Deque<JavaClass> pending = new ArrayDeque<>();
+    exported.stream().filter(type -> words.contains(type.getSimpleName())).forEach(pending::add);
+    while (!pending.isEmpty()) {
+      JavaClass type = pending.remove();
+      if (exported.contains(type) && api.add(type)) {
+        pending.addAll(inSignatures(type));
+      }
+    }
+    assertThat(exported)
+        .filteredOn(type -> !api.contains(type) && !type.getName().matches(PUBLIC_FOR_VERTX))
+        .as("make these types package-private, move them to an unexported package, or show them")
         .isEmpty();
   }
 
-  @Test
-  void exactlyTheListedPackagesAreExported() {
-    Set<String> packages = find(LIST, "^\\w+ (\\S+)\\.");
-    packages.add("io.gossip.integration"); // Released, although it has no types.
-    assertThat(exports).as("export the packages of %s", LIST).hasSameElementsAs(packages);
-  }
-
-  @Test
-  void theJavadocShowsExactlyTheApi() {
-    assertThat(exported.stream().filter(type -> isDocumented(type) != api.contains(type.getName())))
-        .as("correct %s: Javadoc shows a type if its file is \"api\", unless it is @hidden", LIST)
-        .isEmpty();
+  /** The words of the README, the manual without its internals, and the examples. */
+  private static Set<String> shownWords() throws IOException {
+    Set<String> words = find(Path.of("README.md"), "(\\w+)");
+    for (String directory : List.of("src/main/asciidoc", "src/test/java/examples")) {
+      try (Stream<Path> files = Files.list(Path.of(directory))) {
+        files
+            .filter(file -> file.toString().matches(".*(?<!Test|IT)\\.(adoc|java)"))
+            .forEach(file -> words.addAll(find(file, "(\\w+)")));
+      }
+    }
+    return words;
   }
 
   @Test
@@ -71,29 +80,32 @@ abstract class PublicApiRules {
     for (String name : types.map(JavaClass::getPackageName).distinct().toList()) {
       String comment = contentOf(sourceOf(name + ".package-info")).replaceAll("\\s[\\s*]*", " ");
       assertThat(comment.matches(".*(\\bInternal[.;]|This package is internal).*"))
-          .as("%s must have either API types or the comment \"This package is internal\"", name)
-          .isNotEqualTo(apiPackages.contains(name));
+          .as("%s must have either an export or the comment \"This package is internal\"", name)
+          .isNotEqualTo(exports.contains(name));
     }
   }
 
   @Test
   void exportedSignaturesNameOnlyExportedPackages() {
     for (JavaClass type : exported) {
-      List<JavaType> used = new ArrayList<>(type.getInterfaces());
-      type.getSuperclass().ifPresent(used::add);
-      used.addAll(type.getTypeParameters());
-      type.getMembers().stream()
-          .filter(member -> isVisible(member.getModifiers()))
-          .forEach(member -> used.addAll(member.getAllInvolvedRawTypes()));
-      type.getCodeUnits().stream()
-          .filter(member -> isVisible(member.getModifiers()))
-          .forEach(member -> used.addAll(member.getExceptionTypes()));
-      assertThat(used)
-          .flatMap(JavaType::getAllInvolvedRawTypes)
+      assertThat(inSignatures(type))
           .filteredOn(each -> isOutside(exports, each))
           .as("unexported types in the signatures of %s", type.getName())
           .isEmpty();
     }
+  }
+
+  private static List<JavaClass> inSignatures(JavaClass type) {
+    List<JavaType> used = new ArrayList<>(type.getInterfaces());
+    type.getSuperclass().ifPresent(used::add);
+    used.addAll(type.getTypeParameters());
+    type.getMembers().stream()
+        .filter(member -> isVisible(member.getModifiers()))
+        .forEach(member -> used.addAll(member.getAllInvolvedRawTypes()));
+    type.getCodeUnits().stream()
+        .filter(member -> isVisible(member.getModifiers()))
+        .forEach(member -> used.addAll(member.getExceptionTypes()));
+    return used.stream().flatMap(each -> each.getAllInvolvedRawTypes().stream()).toList();
   }
 
   @Test
@@ -102,7 +114,7 @@ abstract class PublicApiRules {
         .that()
         .haveNameNotMatching(".*(Test|IT)(\\$.*)?")
         .should()
-        .dependOnClassesThat(describe("are internal", type -> isOutside(apiPackages, type)))
+        .dependOnClassesThat(describe("are internal", type -> isOutside(exports, type)))
         .check(new ClassFileImporter().importPackages("examples"));
   }
 
@@ -110,12 +122,6 @@ abstract class PublicApiRules {
     return isVisible(type.getModifiers())
         && exports.contains(type.getPackageName())
         && type.getEnclosingClass().map(this::isExported).orElse(true);
-  }
-
-  private boolean isDocumented(JavaClass type) {
-    String hidden = "@hidden[^{]*\\b(class|interface|enum|record) " + type.getSimpleName() + "\\b";
-    return type.getEnclosingClass().map(this::isDocumented).orElse(api.contains(type.getName()))
-        && !Pattern.compile(hidden).matcher(contentOf(sourceOf(type.getName()))).find();
   }
 
   private static boolean isVisible(Set<JavaModifier> modifiers) {

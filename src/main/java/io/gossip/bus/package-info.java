@@ -1,5 +1,5 @@
 /**
- * The contract on the event bus: addresses, the JSON of members and events, what requests may say,
- * and the codes of failures.
+ * The types of the event bus contract that applications use: requests, responses and the codes of
+ * failures.
  */
 package io.gossip.bus;

@@ -1,7 +1,7 @@
 /**
- * The library's own JSON codec, worker pools and Vert.x instances. The application may configure or
- * exhaust its own. It also selects the versions of the Vert.x modules, which are compared here. All
- * classes are thread-safe.
+ * The library's own JSON codec, worker pools and Vert.x instances, and its use of contexts and
+ * timers. The application may configure or exhaust its own. It also selects the versions of the
+ * Vert.x modules, which are compared here. All classes are thread-safe.
  *
  * <p>This package is internal and may change in any release.
  */

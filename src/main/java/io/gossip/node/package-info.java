@@ -1,6 +1,6 @@
 /**
- * Runs a peer on real sockets, timers, DNS and the system clock. Passes inputs to {@code
- * peer.Peer}, executes its effects and exposes it on the event bus.
+ * {@link io.gossip.node.GossipVerticle}, which runs a peer on real sockets and timers, and its
+ * options.
  */
 @ModuleGen(name = "vertx-gossip-node", groupPackage = "io.gossip")
 package io.gossip.node;

@@ -7,7 +7,7 @@
  *
  * <h2>Implementation</h2>
  *
- * <p>Only {@code Swim} and {@code LayerDoor} use the subpackages, which are not exported.
+ * <p>Only {@code Swim} and {@code LayerDoor} use the subpackages.
  *
  * <ol>
  *   <li>{@code dispatch} routes inputs to their handlers.

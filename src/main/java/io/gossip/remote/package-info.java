@@ -1,5 +1,5 @@
 /**
- * Asks a running peer from outside for its list of members, in one UDP or TCP exchange, or tries
- * the ways to it one by one; never joins.
+ * Asks a running peer for its members from outside the cluster, in one UDP or TCP exchange. It
+ * never joins.
  */
 package io.gossip.remote;

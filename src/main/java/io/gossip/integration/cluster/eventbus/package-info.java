@@ -1,2 +1,2 @@
-/** The node's peer, the other nodes, their consumers, and routing between them. Internal. */
+/** The nodes' event bus endpoints and consumers, and routing between them. Internal. */
 package io.gossip.integration.cluster.eventbus;
