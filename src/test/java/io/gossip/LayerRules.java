@@ -1,17 +1,21 @@
 package io.gossip;
 
-import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static io.gossip.MainClasses.nameOf;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -24,7 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Defines which packages may use which. Names omit "io.gossip.". */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class LayerRules {
-  /** Each layer includes its subpackages. "vertx" stands for Vert.x, Netty and isolation. */
+  /**
+   * A layer may use only those that it names, which are above it. It includes its subpackages,
+   * except those with a row of their own. "vertx" stands for Vert.x, Netty and isolation.
+   */
   private static final Map<String, List<String>> MAY_USE =
       table(
           """
@@ -42,20 +49,40 @@ abstract class LayerRules {
           raft: member
           sim: peer serf state protocol wire message member
           isolation: vertx member
-          bus: vertx singleton keyed calls member
-          node: vertx remote bus calls peer serf state crdt protocol wire message member
+          config.input: vertx member
+          health.wording: member
+          bus: vertx health.wording singleton keyed member
+          assembly: vertx bus singleton keyed calls member
+          health.history: vertx bus singleton member
+          health: vertx health.history bus member
+          metrics: vertx member
           remote: vertx wire message member
-          storage: vertx bus member
-          client: vertx bus crdt singleton keyed calls member
-          testing: vertx client bus crdt singleton keyed member
-          health: vertx bus member
-          web: vertx client health bus singleton member
-          config: vertx node storage web bus member
-          composition: vertx node storage web bus
-          integration: vertx client bus member
-          integration.cluster: vertx composition config node storage web bus raft singleton keyed calls member
-          app: vertx integration.cluster composition config node storage web client bus member
-          cli: vertx integration.cluster composition config node storage web health client remote sim bus member
+          node: vertx remote assembly bus config.input calls peer serf state crdt protocol wire message member
+          storage: vertx health.history assembly bus config.input member
+          client: vertx assembly bus config.input crdt singleton keyed calls member
+          web: vertx client metrics health health.history assembly bus config.input singleton member
+          composition: vertx web storage node
+          config: vertx web storage node config.input member
+          agreement: vertx
+          config.member: vertx agreement config web storage node config.input keyed member
+          shareddata.encoding: vertx member
+          shareddata: vertx shareddata.encoding config.member agreement config storage node assembly bus config.input raft singleton keyed calls member
+          testing: vertx shareddata.encoding agreement client assembly bus crdt singleton keyed member
+          integration: vertx client metrics bus config.input member
+          integration.cluster: vertx shareddata config.member agreement composition web storage node assembly bus config.input singleton keyed calls member
+          app: vertx shareddata config.member agreement config composition web client storage node assembly bus config.input member
+          cli: vertx integration.cluster shareddata config.member config composition web client storage node remote health health.history assembly bus config.input sim member
+          """);
+
+  /** The API types whose package is not that of their layer, each with where it belongs. */
+  private static final Map<String, List<String>> HOMES =
+      table(
+          """
+          integration.cluster.Agreement: agreement
+          integration.cluster.FencedLock: agreement
+          integration.cluster.PostgresAgreement: shareddata.postgres
+          integration.cluster.GossipClusterOptions: config.member
+          integration.cluster.ClusteredBusOptions: config.member
           """);
 
   /** Each part of a layer may use only those after it. See partOf for TOP and BASE. */
@@ -63,19 +90,19 @@ abstract class LayerRules {
       table(
           """
           protocol: TOP dispatch detection sync broadcast membership context queue table BASE
-          bus: TOP internal
-          node: TOP tracking transport stats process
+          node: TOP runtime tracking transport stats process BASE
           storage: TOP sqlite file store
-          integration.cluster: TOP config data replicated postgres eventbus encoding calls BASE
+          shareddata: TOP replicated postgres nodes calls
+          integration.cluster: TOP eventbus
           raft: TOP rules client leader engine store message data model
-          web: TOP auth tls BASE metrics api http
+          web: TOP auth tls BASE metrics api bundle http
           """);
 
   private static final Pattern BASE =
       Pattern.compile(
           "protocol\\.(?!Swim$|LayerDoor$)\\w+"
-              + "|integration\\.cluster\\.(Agreement|FencedLock|(GossipCluster|ClusteredBus)Options(Converter)?)"
-              + "|web\\.(WebOptions(Converter)?|PasswordHash)");
+              + "|node\\.(?!GossipVerticle$)\\w+"
+              + "|web\\.WebOptions(Converter)?");
 
   static final String CORE = "member|message|protocol|serf|crdt|state|peer|keyed|singleton";
 
@@ -108,14 +135,45 @@ abstract class LayerRules {
         .isEmpty();
   }
 
-  /** The order of PARTS already rules out cycles within those layers. */
+  @Test
+  void eachLayerUsesOnlyThoseAboveIt() {
+    List<String> above = new ArrayList<>(List.of("vertx"));
+    MAY_USE.forEach(
+        (layer, used) -> {
+          assertThat(above).as("the layers above %s", layer).containsAll(used);
+          above.add(layer);
+        });
+  }
+
+  @Test
+  void theLayoutTableNamesEveryLayer() {
+    String page = contentOf(new File("src/main/asciidoc/internals/working.adoc"));
+    String layout = page.substring(page.indexOf("== Source layout"), page.indexOf("== Code paths"));
+    assertThat(MAY_USE.keySet())
+        .filteredOn(layer -> !layer.equals("agreement")) // It is no package.
+        .allSatisfy(layer -> assertThat(layout).contains("`" + layer + "`"));
+  }
+
+  /** The order of the tables already rules out all other cycles. */
   @Test
   @Slow
   void packagesFormNoCycle() {
-    slices().matching("io.gossip.(*)..").should().beFreeOfCycles().check(main);
-    var unordered =
-        main.that(describe("have no parts", type -> !PARTS.containsKey(layerOf(type.getName()))));
-    slices().matching("io.gossip.(**)").should().beFreeOfCycles().check(unordered);
+    SliceAssignment byPackage =
+        new SliceAssignment() {
+          @Override
+          public SliceIdentifier getIdentifierOf(JavaClass type) {
+            String name = placeOf(type.getName());
+            return main.contain(type.getName()) && !PARTS.containsKey(layerOf(name))
+                ? SliceIdentifier.of(name.substring(0, name.lastIndexOf('.')))
+                : SliceIdentifier.ignore();
+          }
+
+          @Override
+          public String getDescription() {
+            return "the packages of layers without parts";
+          }
+        };
+    slices().assignedFrom(byPackage).should().beFreeOfCycles().check(main);
   }
 
   /** Reads the sources, because ArchUnit does not see synchronized blocks. */
@@ -134,8 +192,8 @@ abstract class LayerRules {
   }
 
   private static boolean mayUse(String userClass, String usedClass) {
-    String user = nameOf(userClass);
-    String used = nameOf(usedClass);
+    String user = placeOf(userClass);
+    String used = placeOf(usedClass);
     String layer = layerOf(user);
     assertThat(MAY_USE).as("add the layer of %s to MAY_USE", user).containsKey(layer);
     List<String> parts = PARTS.getOrDefault(layer, List.of(partOf(user)));
@@ -147,19 +205,11 @@ abstract class LayerRules {
     } else if (user.startsWith("raft.rules.")) { // Its decisions are a function of values.
       return used.matches("(raft\\.(rules|message|data|model)|member)\\..*");
     } else if (!layerOf(used).equals(layer)) {
-      return MAY_USE.get(layer).contains(layerOf(used))
-          || isReturnedByApi(user, used)
-          || isImplementedByFake(user, used);
+      return MAY_USE.get(layer).contains(layerOf(used)) || isReturnedByApi(user, used);
     } else if (layer.equals("integration")) {
       return partOf(user).equals(partOf(used));
     }
     return !PARTS.containsKey(layer) || parts.indexOf(partOf(user)) <= parts.indexOf(partOf(used));
-  }
-
-  /** The fake is a backend of shared data, and needs only the types that all backends share. */
-  private static boolean isImplementedByFake(String user, String used) {
-    return user.matches("testing\\.Fake(Data|Locks|Map)\\b.*")
-        && used.matches("integration\\.cluster\\.(FencedLock|encoding\\..*)");
   }
 
   /** Commands receive these types of the core from public methods of node and sim. */
@@ -170,16 +220,21 @@ abstract class LayerRules {
                 "peer\\.(Peer|StateCommands|WatchInputs)|protocol\\.Ties|message\\.Announcement"));
   }
 
+  /** The name that a class has in the tables. A package "internal" counts as its parent. */
+  private static String placeOf(String className) {
+    String name = nameOf(className).replace(".internal.", ".");
+    List<String> home = HOMES.get(name.replaceFirst("Converter$", ""));
+    return home == null ? name : home.getFirst() + name.substring(name.lastIndexOf('.'));
+  }
+
   private static String layerOf(String name) {
-    return nameOf(name).replaceFirst("^(integration\\.cluster|\\w+)\\..*", "$1");
+    String nested = name.replaceFirst("^(\\w+\\.\\w+)\\..*", "$1");
+    return MAY_USE.containsKey(nested) ? nested : name.replaceFirst("\\..*", "");
   }
 
   /** The subpackage of a class. A class in the layer's own package is TOP unless it is in BASE. */
   private static String partOf(String name) {
     String rest = name.substring(layerOf(name).length() + 1);
-    if (rest.equals("PostgresAgreement")) { // The exported entry point of its part.
-      return "postgres";
-    }
     if (rest.contains(".")) {
       return rest.substring(0, rest.lastIndexOf('.'));
     }
@@ -188,7 +243,7 @@ abstract class LayerRules {
 
   private Stream<File> sourcesOf(String layers) {
     return main.stream()
-        .filter(type -> layerOf(type.getName()).matches(layers))
+        .filter(type -> layerOf(placeOf(type.getName())).matches(layers))
         .map(type -> MainClasses.sourceOf(type.getName()))
         .distinct();
   }
@@ -204,6 +259,11 @@ abstract class LayerRules {
   private static Map<String, List<String>> table(String text) {
     return text.lines()
         .map(line -> List.of(line.split("[: ]+")))
-        .collect(toMap(row -> row.get(0), row -> row.subList(1, row.size())));
+        .collect(
+            toMap(
+                row -> row.get(0),
+                row -> row.subList(1, row.size()),
+                (first, _) -> first,
+                LinkedHashMap::new));
   }
 }
