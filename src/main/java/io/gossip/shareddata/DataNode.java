@@ -79,7 +79,7 @@ public final class DataNode {
       this.backend =
           new RaftBackend(new RaftAgreement(promises, raft, options.getHandoverMillis()), raft);
     }
-    monitoring.expectedNodes(DataOptions.expectNodes(options));
+    monitoring.expectedNodes(options.getExpectNodes());
   }
 
   /**

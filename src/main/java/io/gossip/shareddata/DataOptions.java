@@ -55,7 +55,7 @@ public final class DataOptions {
     if (EngineVersion.remedy() != null) {
       throw new IllegalStateException("Cannot use sharedData: " + EngineVersion.remedy());
     }
-    if (options.getExpectNodes() == 0) {
+    if (!options.hasExpectNodes()) {
       throw OptionRule.broken(
           "expectNodes", "be the smallest usual number of replicas if sharedData is set", "unset");
     }
@@ -90,11 +90,6 @@ public final class DataOptions {
     return new GossipClusterOptions(json).setGossip(options.getGossip());
   }
 
-  /** A node without Raft need not set the option, and then expects only itself. */
-  static int expectNodes(GossipClusterOptions options) {
-    return Math.max(1, options.getExpectNodes());
-  }
-
   /**
    * Returns Raft's settings. A node without Raft is a client, so that the others do not count it
    * towards {@code expectNodes}.
@@ -117,7 +112,7 @@ public final class DataOptions {
             options.getMaxQueuedCalls(),
             options.getMaxQueuedBytes() == 0 ? heap / 4 : options.getMaxQueuedBytes());
     return new Settings(
-        expectNodes(options),
+        options.getExpectNodes(),
         options.getVoters(),
         options.getReplaceMillis(),
         restartMillis == 0 ? Long.MAX_VALUE : restartMillis,

@@ -14,6 +14,7 @@ import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +72,7 @@ public final class GossipClusterOptions {
   @UsedBy(Part.EVENT_BUS)
   private int maxAvoidedPercent = DEFAULT_MAX_AVOIDED_PERCENT;
 
-  private int expectNodes;
+  private @Nullable Integer expectNodes;
   private int takeoverDelayMillis = DEFAULT_TAKEOVER_DELAY_MILLIS;
   private int voters = DEFAULT_VOTERS;
   private int replaceMillis = DEFAULT_REPLACE_MILLIS;
@@ -134,7 +135,7 @@ public final class GossipClusterOptions {
   public JsonObject toJson() {
     JsonObject json = new JsonObject();
     GossipClusterOptionsConverter.toJson(this, json);
-    if (expectNodes == 0) {
+    if (expectNodes == null) {
       json.remove("expectNodes");
     }
     return json;
@@ -347,9 +348,18 @@ public final class GossipClusterOptions {
     return this;
   }
 
-  /** Returns 0 if the option is unset, which is possible only without Raft. */
+  /** Returns 1 if the option is unset, which is possible only without Raft. */
   public int getExpectNodes() {
-    return expectNodes;
+    return Objects.requireNonNullElse(expectNodes, 1);
+  }
+
+  /**
+   * Returns whether {@code expectNodes} is set.
+   *
+   * @since 0.9.0
+   */
+  public boolean hasExpectNodes() {
+    return expectNodes != null;
   }
 
   /**
