@@ -42,7 +42,8 @@ public final class SettingLayers {
         return reader.apply(type.cast(value.get()));
       } catch (IllegalArgumentException e) {
         // Without the cause, whose message could contain a key.
-        throw new IllegalArgumentException(source + ": " + OptionRule.shown(e.getMessage()));
+        throw new IllegalArgumentException(
+            source + ": " + OptionRule.shown(String.valueOf(e.getMessage())));
       }
     }
   }

@@ -133,7 +133,8 @@ final class YamlText {
       throw new IllegalArgumentException(
           "contains the character U+%04X, which YAML does not allow".formatted(e.getCodePoint()));
     } catch (YamlEngineException e) {
-      throw new IllegalArgumentException("is not valid YAML: " + OptionRule.shown(e.getMessage()));
+      throw new IllegalArgumentException(
+          "is not valid YAML: " + OptionRule.shown(String.valueOf(e.getMessage())));
     }
   }
 
