@@ -69,7 +69,7 @@ class FakeDataTest {
   private static void assertUnused(SharedData other) throws Exception {
     assertThat(await(await(other.getAsyncMap("name")).keys())).isEmpty();
     assertThat(await(other.getCounter("name").compose(Counter::get))).isZero();
-    await(other.getLockWithTimeout("name", 1));
+    await(other.getLock("name")); // The first fake never releases its lock.
   }
 
   @Test
