@@ -116,7 +116,7 @@ final class RemoteCalls {
               GossipClient.members() GossipClient.self() GossipClient.stats()
               GossipClient.agreement() GossipClient.why(String)
               GossipClient.why(String,long) GossipClient.rttMillis(String)
-              GossipClient.rttMillis(String,String) LiveGroup.ready() GroupFeed.filled()
+              GossipClient.rttMillis(String,String) LiveGroup.ready()
               StateClient.get(String) StateClient.get(String,String) StateClient.list()
               StateClient.listLive(String) StateClient.registers(String)
               SharedRegister.get() SharedSet.elements()
@@ -134,7 +134,7 @@ final class RemoteCalls {
               GossipClient.onEvent(String,Handler) GossipClient.onEventBuffer(String,Handler)
               GossipClient.onConflict(Handler) GossipClient.onPartition(Handler)
               GossipClient.onRecovery(Handler)
-              LiveGroup.onChange(Handler) LiveGroup.close() GroupFeed.close()
+              LiveGroup.onChange(Handler) LiveGroup.close()
               Leadership.onChange(Handler) StateClient.onChange(Handler)
               SharedRegister.onChange(Handler) SharedSet.onChange(Handler)
               """),

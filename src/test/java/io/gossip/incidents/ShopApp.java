@@ -6,7 +6,6 @@ import io.gossip.client.KeyOwnership;
 import io.gossip.client.KeyedInstance;
 import io.gossip.client.KeyedService;
 import io.gossip.client.Registration;
-import io.gossip.client.TypedRequests;
 import io.gossip.harness.Application;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.GossipClusterOptions;
@@ -15,6 +14,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
@@ -238,8 +238,7 @@ public final class ShopApp extends VerticleBase {
   }
 
   private Future<?> direct(String request) {
-    return TypedRequests.send(
-        gossip(), new DirectRequest(SECOND, request, Bytes.EMPTY, TIMEOUT_MILLIS));
+    return gossip().request(SECOND, request, Buffer.buffer(), TIMEOUT_MILLIS);
   }
 
   private static Future<?> rejected(Future<?> call) {

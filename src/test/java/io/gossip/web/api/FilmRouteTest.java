@@ -11,7 +11,6 @@ import io.gossip.bus.internal.Film;
 import io.gossip.bus.internal.FilmRequest;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.MemberJson;
-import io.gossip.client.GossipClient;
 import io.gossip.member.Evidence;
 import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEvent;
@@ -118,15 +117,19 @@ class FilmRouteTest {
     assertEquals("alive", part.getJsonArray("members").getJsonObject(0).getString("state"));
     assertEquals(1, part.getJsonArray("events").size());
     assertEquals(start + 15, part.getLong("until"));
-    GossipClient client = GossipClient.create(vertx, "film");
     Film typed =
-        PeerReads.of(vertx)
+        PeerReads.of(vertx, "film")
             .film(new FilmRequest(start + 5, start + 15))
             .await(10, TimeUnit.SECONDS);
     assertEquals(part, typed.toJson());
     assertEquals("old", typed.events().get(0).member().name());
     assertEquals(
-        3, PeerReads.of(vertx).film(FilmRequest.ALL).await(10, TimeUnit.SECONDS).events().size());
+        3,
+        PeerReads.of(vertx, "film")
+            .film(FilmRequest.ALL)
+            .await(10, TimeUnit.SECONDS)
+            .events()
+            .size());
     Site.Answer nothing = site.get("/api/v1/film?until=" + (start - 1));
     assertEquals(404, nothing.status(), nothing.body());
   }
