@@ -289,7 +289,7 @@ class PlantedFaultsTest {
 
   /** Moves one line of {@code Shutdown.run} in front of another. */
   private void moveShutdownStep(String moved, String before) throws IOException {
-    Path source = sourceOf("bus/internal/Shutdown");
+    Path source = sourceOf("assembly/Shutdown");
     List<String> lines = new ArrayList<>(Files.readAllLines(source));
     String step = lines.remove(indexOfStep(lines, moved));
     lines.add(indexOfStep(lines, before), step);
