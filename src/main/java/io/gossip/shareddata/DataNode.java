@@ -6,13 +6,13 @@ import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.keyed.MinorityWait;
 import io.gossip.member.Bytes;
-import io.gossip.node.runtime.NodeListener;
 import io.gossip.shareddata.calls.ObservedCalls;
 import io.gossip.shareddata.nodes.ClusterNodes;
-import io.gossip.shareddata.replicated.ProblemReporter;
 import io.gossip.shareddata.replicated.RaftAgreement;
 import io.gossip.shareddata.replicated.RaftHost;
 import io.gossip.shareddata.replicated.RaftPeer;
+import io.gossip.shareddata.replicated.RaftRefusals;
+import io.gossip.shareddata.replicated.RaftRole;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -43,15 +43,14 @@ public final class DataNode {
   private final ClusterNodes nodes;
   private final Monitoring monitoring;
   private final ObservedCalls calls;
-  private final RaftHost raft;
-  private final RaftRefusals refusals;
+  private final RaftRole role;
   private final @Nullable String raftRemedy;
   private final Backend backend;
   private volatile String id = "";
   private volatile Runnable withdrawReports = () -> {};
 
   /**
-   * Creates a node. Add {@code nodes} and then {@link #listener} to the listeners of the peer.
+   * Creates a node. Add {@code nodes} and then {@link #role} to the listeners of the peer.
    *
    * @param own the application's backend; {@code null} for Raft
    * @throws IllegalArgumentException if the options contradict each other
@@ -67,17 +66,19 @@ public final class DataNode {
     this.nodes = nodes;
     this.monitoring = monitoring;
     this.calls = new ObservedCalls(monitoring.calls(), peer::nanos);
-    MinorityWait wait = new MinorityWait(options.getTakeoverDelayMillis(), peer::seedSearch);
-    this.raft = new RaftHost(peer, nodes, DataOptions.settings(options), wait);
-    this.refusals = new RaftRefusals(peer, raft);
     this.raftRemedy = DataOptions.remedy(options);
     if (own != null) {
+      this.role = new RaftRefusals(peer, nodes);
       this.backend = new ExternalBackend(own);
     } else if (raftRemedy != null) {
+      this.role = new RaftRefusals(peer, nodes);
       this.backend = new NoBackend(raftRemedy);
     } else {
+      MinorityWait wait = new MinorityWait(options.getTakeoverDelayMillis(), peer::seedSearch);
+      RaftHost host = new RaftHost(peer, nodes, DataOptions.settings(options), wait);
+      this.role = host;
       this.backend =
-          new RaftBackend(new RaftAgreement(promises, raft, options.getHandoverMillis()), raft);
+          new RaftBackend(new RaftAgreement(promises, host, options.getHandoverMillis()), host);
     }
     monitoring.expectedNodes(options.getExpectNodes());
   }
@@ -90,21 +91,7 @@ public final class DataNode {
   public Future<Void> join(String run) {
     id = VertxNode.id(peer.name(), run);
     nodes.joined(peer.name(), id);
-    return startRaft()
-        .onSuccess(started -> withdrawReports = new ProblemReporter(raft, calls).start(monitoring));
-  }
-
-  private Future<Void> startRaft() {
-    if (raftRemedy == null) {
-      return raft.joined(id);
-    }
-    refusals.joined(id);
-    return Future.succeededFuture();
-  }
-
-  /** Receives the events of the peer. */
-  NodeListener listener() {
-    return raftRemedy == null ? raft : refusals;
+    return role.joined(id).onSuccess(_ -> withdrawReports = role.report(calls, monitoring));
   }
 
   /**
@@ -125,7 +112,7 @@ public final class DataNode {
    * @param description an encoded {@link VertxNode}
    */
   public Future<Void> announce(Bytes description) {
-    return peer.setEverywhere(VertxNode.KEY, raft.describe(description)).mapEmpty();
+    return peer.setEverywhere(VertxNode.KEY, role.describe(description)).mapEmpty();
   }
 
   /** See {@code GossipClusterManager#ready}. */
@@ -158,7 +145,7 @@ public final class DataNode {
 
   /** Stops the replica, and releases the data directory. May be called again. */
   public Future<Void> close() {
-    return peer.call(raft::close);
+    return peer.call(role::close);
   }
 
   /** Removes this node's options and reports from its member, which may outlast it. */
@@ -213,8 +200,8 @@ public final class DataNode {
   }
 
   /** Use it only on the peer's event loop. */
-  public RaftHost raft() {
-    return raft;
+  public RaftRole role() {
+    return role;
   }
 
   /**

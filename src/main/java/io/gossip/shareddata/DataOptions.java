@@ -32,8 +32,15 @@ public final class DataOptions {
               + " For only the event bus, set sharedData to off");
     }
     check(options, ownAgreement);
-    if (off(options) && options.getDataDirectory() != null) {
-      LOG.warn("Ignoring dataDirectory, because sharedData is off");
+    if (options.getDataDirectory() == null) {
+      return;
+    }
+    if (ownAgreement || off(options)) {
+      LOG.warn(
+          "Ignoring dataDirectory, because {}",
+          ownAgreement ? "the application has an Agreement" : "sharedData is off");
+    } else if (EngineVersion.remedy() != null) {
+      throw new IllegalStateException("Cannot use dataDirectory: " + EngineVersion.remedy());
     }
   }
 
@@ -69,7 +76,7 @@ public final class DataOptions {
     }
   }
 
-  static boolean off(GossipClusterOptions options) {
+  private static boolean off(GossipClusterOptions options) {
     return "off".equals(options.getSharedData());
   }
 
@@ -91,8 +98,7 @@ public final class DataOptions {
   }
 
   /**
-   * Returns Raft's settings. A node without Raft is a client, so that the others do not count it
-   * towards {@code expectNodes}.
+   * Returns Raft's settings.
    *
    * @throws IllegalArgumentException if the options contradict each other
    */
@@ -117,7 +123,7 @@ public final class DataOptions {
         options.getReplaceMillis(),
         restartMillis == 0 ? Long.MAX_VALUE : restartMillis,
         limits,
-        options.isClient() || remedy(options) != null,
+        options.isClient(),
         options.getDataId());
   }
 }

@@ -8,6 +8,7 @@ import io.gossip.shareddata.nodes.ClusterNodes;
 import io.gossip.shareddata.nodes.InnerPeer;
 import io.gossip.shareddata.replicated.DataDirectory;
 import io.gossip.shareddata.replicated.InnerRaftPeer;
+import io.gossip.shareddata.replicated.RaftHost;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
@@ -49,7 +50,7 @@ public final class PeerData {
 
   /** These must follow the {@link ClusterNodes} among the listeners of the peer. */
   public List<NodeListener> listeners() {
-    return List.of(raftPeer, node.listener());
+    return List.of(raftPeer, node.role());
   }
 
   /**
@@ -68,12 +69,13 @@ public final class PeerData {
 
   private Future<?> openDirectory(InnerPeer peer) {
     String path = peer.options().getDataDirectory();
-    return path == null || DataOptions.off(peer.options())
-        ? Future.succeededFuture()
-        : peer.call(
-            () ->
-                DataDirectory.open(Path.of(path), peer.vertx().getOrCreateContext())
-                    .onSuccess(node.raft()::use));
+    if (path == null || !(node.role() instanceof RaftHost host)) {
+      return Future.succeededFuture();
+    }
+    return peer.call(
+        () ->
+            DataDirectory.open(Path.of(path), peer.vertx().getOrCreateContext())
+                .onSuccess(host::use));
   }
 
   private Future<Void> join(InnerPeer peer) {

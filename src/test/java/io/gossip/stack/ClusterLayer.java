@@ -43,7 +43,10 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   private static final String DIRECTORY = "raft";
 
   final GossipClusterOptions options;
+
+  /** Null with the database. */
   final RaftHost raft;
+
   final Agreement agreement;
   final DataRequests relay;
 
@@ -98,7 +101,7 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
     wait = new MinorityWait(options.getTakeoverDelayMillis(), process::seedSearch);
     Agreement database = cluster.setup.raft() ? null : cluster.database.connect(process);
     data = new DataNode(options, this, nodes, process.monitoring, Promise::promise, database);
-    raft = data.raft();
+    raft = data.role() instanceof RaftHost host ? host : null;
     agreement = data.agreement();
     disk = machine.usesDisk() ? machine.disk : null;
     startedEmpty = disk == null || disk.bytes() == 0;
@@ -124,7 +127,7 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
       process.monitoring.addReadiness(dataOnly::notReady);
     }
     gossip.listen(nodes);
-    gossip.listen(raft);
+    gossip.listen(data.role());
   }
 
   boolean managed() {

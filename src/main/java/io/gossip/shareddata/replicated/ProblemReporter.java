@@ -6,19 +6,18 @@ import io.gossip.assembly.PublishedReport;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.DataReport;
 import io.gossip.member.internal.Problem;
-import io.gossip.raft.Consensus;
+import io.gossip.shareddata.calls.DataCalls;
 import io.gossip.shareddata.calls.ObservedCalls;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
- * Runs the {@link SharedDataCheck} of a node with any backend, and reports its result. Used on the
- * peer's event loop only.
+ * Runs the check of a node with any backend, and reports its result. Used on the peer's event loop
+ * only.
  */
-public final class ProblemReporter {
+final class ProblemReporter {
   private static final long CHECK_MILLIS = 500;
-  private static final long DISK_MILLIS = 2_000;
   private static final long FIGURES_MILLIS = 30_000;
 
   /**
@@ -31,78 +30,51 @@ public final class ProblemReporter {
   private static final long RESTART_MILLIS = 60_000;
 
   private final RaftPeer peer;
-  private final RaftHost host;
   private final ObservedCalls calls;
   private final PublishedReport published;
 
   private DataReport report = DataReport.NONE;
-  private @Nullable DiskSpace disk;
-  private boolean measuring;
 
-  public ProblemReporter(RaftHost host, ObservedCalls calls) {
+  ProblemReporter(RaftPeer peer, ObservedCalls calls) {
+    this.peer = peer;
     this.calls = calls;
-    this.peer = host.peer();
-    this.host = host;
     published = peer.report(DataReport.KEY, FIGURES_MILLIS);
   }
 
-  /** The timers end with the peer. Returns an action that withdraws the reports. */
-  public Runnable start(Monitoring monitoring) {
+  /** The timer ends with the peer. Returns an action that withdraws the reports. */
+  Runnable start(Monitoring monitoring, Function<DataCalls, DataReport> check) {
     List<Runnable> withdrawals =
         List.of(
-            monitoring.addSection(stats -> RaftStats.addTo(calls.addTo(stats), host)),
+            monitoring.addSection(calls::addTo),
             monitoring.report(
                 Scope.DATA,
-                () -> report.problems().stream().filter(this::lasts).map(this::withCause).toList()),
-            monitoring.report(Scope.LOCAL, host::problems));
-    peer.every(CHECK_MILLIS, CHECK_MILLIS, this::check);
-    if (host.directory() != null) {
-      peer.every(1, DISK_MILLIS, this::measureDisk);
-    }
+                () ->
+                    report.problems().stream().filter(this::lasts).map(this::withCause).toList()));
+    peer.every(CHECK_MILLIS, CHECK_MILLIS, () -> run(check));
     return () -> withdrawals.forEach(Runnable::run);
   }
 
-  /** A hanging disk occupies one worker at most. */
-  private void measureDisk() {
-    DataDirectory directory = host.directory();
-    if (directory != null && !measuring) {
-      measuring = true;
-      directory
-          .space()
-          .get()
-          .onComplete(
-              (space, failure) -> {
-                disk = space;
-                measuring = false;
-              });
-    }
-  }
-
-  private void check() {
+  private void run(Function<DataCalls, DataReport> check) {
     if (!peer.member()) {
-      published.observe(null, List.of(), host.now());
+      published.observe(null, List.of(), peer.now());
       return;
     }
-    Consensus consensus = host.inUse();
-    DataDirectory directory = host.directory();
-    host.check().diskNotice(directory == null ? "" : directory.storage().disk().notice());
-    report =
-        host.check().next(consensus == null ? null : consensus.status(), disk, calls.outcomes());
+    report = check.apply(calls.outcomes());
     List<?> outline =
         List.of(
             report.calling(), report.problems().stream().map(each -> each.withText("")).toList());
-    published.observe(report.equals(DataReport.NONE) ? null : report.toJson(), outline, host.now());
+    published.observe(report.equals(DataReport.NONE) ? null : report.toJson(), outline, peer.now());
   }
 
   private boolean lasts(Problem problem) {
-    return !OF_RESTARTS.contains(problem.code()) || host.now() - problem.since() >= RESTART_MILLIS;
+    return !OF_RESTARTS.contains(problem.code()) || peer.now() - problem.since() >= RESTART_MILLIS;
   }
 
   /** Adds the message of a failure, if the report leaves it out. */
   private Problem withCause(Problem problem) {
     return calls
         .outcomes()
-        .failing(host.now())
+        .failing(peer.now())
         .filter(failing -> problem.code().equals(DataProblems.CALLS))
         .map(failing -> failing.cause())
         .filter(cause -> !cause.text().contains(cause.detail()))

@@ -1,5 +1,6 @@
 package io.gossip.shareddata.replicated;
 
+import io.gossip.assembly.Monitoring;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.internal.ClusterMessage;
 import io.gossip.bus.internal.DataProblems;
@@ -14,7 +15,6 @@ import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.PeerProblems;
 import io.gossip.member.internal.Problem;
-import io.gossip.node.runtime.NodeListener;
 import io.gossip.raft.Consensus;
 import io.gossip.raft.message.Fragments;
 import io.gossip.raft.model.ByteWriter;
@@ -24,6 +24,7 @@ import io.gossip.raft.model.Host;
 import io.gossip.raft.model.Place;
 import io.gossip.raft.model.Settings;
 import io.gossip.raft.store.Storage;
+import io.gossip.shareddata.calls.ObservedCalls;
 import io.gossip.shareddata.nodes.ClusterNodes;
 import io.gossip.shareddata.nodes.FeatureLevel;
 import io.vertx.core.Future;
@@ -45,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * Connects Raft to the peer's event loop, messages and shared state. Until shared data is first
  * used, it only records what other nodes announce.
  */
-public final class RaftHost implements Host, NodeListener {
+public final class RaftHost implements Host, RaftRole {
   private static final Logger LOG =
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
   private static final String KEY = VertxNode.VOTERS_KEY;
@@ -57,6 +58,7 @@ public final class RaftHost implements Host, NodeListener {
 
   private final RaftPeer peer;
   private final ClusterNodes nodes;
+  private final RaftSender sender;
   private final ReplicaIds ids;
   private final Settings settings;
   private final MinorityWait wait;
@@ -89,6 +91,7 @@ public final class RaftHost implements Host, NodeListener {
     this.peer = peer;
     this.pending = new PendingDescriptions(peer::now, peer::extended);
     this.nodes = nodes;
+    this.sender = new RaftSender(peer, nodes);
     this.ids = new ReplicaIds(nodes::ids, nodes::ended, settings.client());
     this.settings = settings;
     this.check = new SharedDataCheck(this, this::member, settings.limits().maxDataBytes());
@@ -107,7 +110,8 @@ public final class RaftHost implements Host, NodeListener {
     directory = opened;
   }
 
-  /** The peer has joined. Starts a stored replica, unless another node runs a copy of it. */
+  /** Starts a stored replica, unless another node runs a copy of it. */
+  @Override
   public Future<Void> joined(String id) {
     String stored = directory == null ? null : directory.storage().contents().id();
     self = stored == null ? id : stored;
@@ -148,8 +152,14 @@ public final class RaftHost implements Host, NodeListener {
   /**
    * Adds this node's feature level, replica ID, role and option {@code voters} to its description.
    */
+  @Override
   public Bytes describe(Bytes description) {
     return ids.addTo(VoterOptions.addTo(FeatureLevel.addTo(description), settings.voters()));
+  }
+
+  @Override
+  public Runnable report(ObservedCalls calls, Monitoring monitoring) {
+    return new RaftReports(this).start(calls, monitoring);
   }
 
   /** Why the data directory is not in use; {@code null} if nothing is wrong. */
@@ -189,7 +199,7 @@ public final class RaftHost implements Host, NodeListener {
     return directory;
   }
 
-  /** Stops the replica, and releases the data directory. */
+  @Override
   public Future<Void> close() {
     leaving = true;
     if (consensus != null) {
@@ -513,18 +523,8 @@ public final class RaftHost implements Host, NodeListener {
 
   @Override
   public void send(String node, ByteWriter message) {
-    if (conflict != null || outdated != null) {
-      return;
-    }
-    String member = member(node);
-    // A member accepts links once it is a node, which its description shows.
-    boolean acceptsLinks = node.equals(self) || nodes.featureLevel(member) > 0;
-    for (ByteWriter part : Fragments.of(message, random().nextLong())) {
-      if (acceptsLinks && peer.sendOnLink(member, part)) {
-        continue;
-      }
-      peer.sendMessage(member, ClusterMessage.payload(part.done()))
-          .onFailure(cause -> sendFailed(node, cause));
+    if (conflict == null && outdated == null) {
+      sender.send(member(node), message, this::sendFailed);
     }
   }
 
@@ -533,8 +533,7 @@ public final class RaftHost implements Host, NodeListener {
     return !peer.linkFailing(member(node));
   }
 
-  private void sendFailed(String node, Throwable cause) {
-    LOG.debug("Cannot send to {}: {}", node, cause.getMessage());
+  private void sendFailed(Throwable cause) {
     if (leaving && consensus != null && cause instanceof IllegalStateException) {
       // The peer has already stopped or left, so a handover could only time out.
       consensus.close();

@@ -63,13 +63,17 @@ final class ReplicaIds {
   /** Adds this node's claim or client role to its description. */
   Bytes addTo(Bytes description) {
     if (client) {
-      return Bytes.ofText(JsonFormat.text(JsonFormat.object(description.text()).put(CLIENT, true)));
+      return asClient(description);
     }
     if (!own.durable) {
       return description;
     }
     JsonObject claim = new JsonObject().put("id", own.id).put("since", own.since);
     return Bytes.ofText(JsonFormat.text(JsonFormat.object(description.text()).put(FIELD, claim)));
+  }
+
+  static Bytes asClient(Bytes description) {
+    return Bytes.ofText(JsonFormat.text(JsonFormat.object(description.text()).put(CLIENT, true)));
   }
 
   /** Notes the description of another member; {@code null} if it has been removed. */

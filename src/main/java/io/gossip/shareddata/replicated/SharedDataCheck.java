@@ -109,7 +109,7 @@ public final class SharedDataCheck {
   /**
    * The current report. Call it about twice a second.
    *
-   * @param status {@code null} if this node does not use Raft
+   * @param status {@code null} before Raft has started on this node
    * @param disk {@code null} without a data directory
    */
   public DataReport next(
@@ -175,22 +175,8 @@ public final class SharedDataCheck {
           "Check the CPU load of this node and the Raft voters. Test the network between them"
               + " with 'gossip doctor'.");
     }
-    return calls
-        .failing(host.now())
-        .flatMap(
-            failing ->
-                own(
-                    DataProblems.CALLS,
-                    failing.all(),
-                    "%s %s calls on %s fail: %s"
-                        .formatted(
-                            failing.all() ? "All" : "Some",
-                            failing.kind().text(),
-                            self(),
-                            withNames(failing.cause().text(), status)),
-                    "Check that "
-                        + self()
-                        + " reaches the Raft voters or the database, and that these have enough capacity. Its log has the full error."));
+    return CallsCheck.problem(calls, host.now(), self())
+        .map(problem -> problem.withText(withNames(problem.text(), status)));
   }
 
   private Optional<Problem> link(ConsensusStatus status) {
