@@ -181,7 +181,7 @@ public final class Peer {
   }
 
   /** The same for the replacements that are not final yet; before the start. */
-  public void resumeTrials(PendingReplacements before, Consumer<PendingReplacements> changed) {
+  public void resumeProbations(PendingReplacements before, Consumer<PendingReplacements> changed) {
     replacements.resume(before, changed);
   }
 

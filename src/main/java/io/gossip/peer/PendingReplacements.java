@@ -6,11 +6,11 @@ import org.jspecify.annotations.NullMarked;
 /**
  * What a peer stores about the replacements that are not final yet. Times are epoch milliseconds.
  *
- * @param trials by the name of the failed member
+ * @param probations by the name of the failed member
  * @param arrivals when each of the other recent members arrived
  */
 @NullMarked
-public record PendingReplacements(Map<String, Trial> trials, Map<String, Long> arrivals) {
+public record PendingReplacements(Map<String, Probation> probations, Map<String, Long> arrivals) {
   public static final PendingReplacements NONE = new PendingReplacements(Map.of(), Map.of());
 
   /**
@@ -18,9 +18,9 @@ public record PendingReplacements(Map<String, Trial> trials, Map<String, Long> a
    *
    * @param size the present members and the unreplaced failed ones, when it was replaced
    */
-  public record Trial(String name, long failedAt, long replacedAt, long size) {
-    Trial resized(int by) {
-      return new Trial(name, failedAt, replacedAt, size + by);
+  public record Probation(String name, long failedAt, long replacedAt, long size) {
+    Probation resized(int by) {
+      return new Probation(name, failedAt, replacedAt, size + by);
     }
   }
 }

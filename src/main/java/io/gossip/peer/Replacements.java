@@ -4,7 +4,7 @@ import io.gossip.member.Member;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.internal.EventReasons;
-import io.gossip.peer.PendingReplacements.Trial;
+import io.gossip.peer.PendingReplacements.Probation;
 import io.gossip.protocol.LayerDoor;
 import io.gossip.protocol.MemberChange;
 import io.gossip.protocol.MemberRecord;
@@ -63,7 +63,7 @@ final class Replacements {
   private final Map<String, Long> replaced = new TreeMap<>();
 
   private final Tenure tenure = new Tenure();
-  private final ReplacementTrials trials = new ReplacementTrials(tenure);
+  private final Probations probations = new Probations(tenure);
 
   private boolean firstJoinAhead;
   private List<String> reported = List.of();
@@ -98,9 +98,10 @@ final class Replacements {
     }
   }
 
-  /** See {@link Peer#resumeTrials}. */
+  /** See {@link Peer#resumeProbations}. */
   void resume(PendingReplacements before, Consumer<PendingReplacements> changed) {
-    trials.resume(before, name -> replaced.containsKey(name) || failure(name).isPresent(), changed);
+    probations.resume(
+        before, name -> replaced.containsKey(name) || failure(name).isPresent(), changed);
   }
 
   void clockSet(long by) {
@@ -178,12 +179,12 @@ final class Replacements {
 
   private void arrived(long now, String name) {
     boolean hadFailed = replaced.containsKey(name) || failure(name).isPresent();
-    // A member that was restarting during a replacement is missing from the size of that trial.
+    // A member that was restarting during a replacement is missing from the size of that probation.
     tenure.arrived(now, name).stream()
         .filter(leftAt -> !hadFailed)
-        .forEach(leftAt -> trials.resizeSince(leftAt, 1));
+        .forEach(leftAt -> probations.resizeSince(leftAt, 1));
     removeVacancy(name);
-    trials.end(name);
+    probations.end(name);
     Long replacedAt = replaced.remove(name);
     boolean known = absent.remove(name);
     if (!known) {
@@ -209,7 +210,7 @@ final class Replacements {
                     && joinedUnnoticed(newcomer, name, memberSince, lostAt));
     if (!inMaintenance(now, name) && takeNewcomer(successor)) {
       replaced.put(name, now);
-      trials.begin(new Trial(name, now, now, size()));
+      probations.begin(new Probation(name, now, now, size()));
     } else {
       vacancies.add(new Vacancy(name, true, now));
     }
@@ -243,8 +244,8 @@ final class Replacements {
 
   private void gone(long now, String name) {
     // Removing a member that had already failed says nothing about a later replacement.
-    failure(name).ifPresent(vacancy -> trials.resizeSince(vacancy.since(), -1));
-    trials.end(name);
+    failure(name).ifPresent(vacancy -> probations.resizeSince(vacancy.since(), -1));
+    probations.end(name);
     tenure.gone(now, name, absent.add(name));
     joinedAt.remove(name);
     newcomers.remove(name);
@@ -268,21 +269,21 @@ final class Replacements {
 
   /** Withdraws one replacement for each member that has gone, and restores it when one returns. */
   private void enforceSizes(long now) {
-    List<Trial> all = trials.all();
+    List<Probation> all = probations.all();
     if (all.isEmpty() || swim.leaving()) {
       return;
     }
     int size = size();
     for (int i = all.size() - 1; i >= 0; i--) {
-      Trial trial = all.get(i);
-      if (size < trial.size() && replaced.remove(trial.name()) != null) {
-        vacancies.add(new Vacancy(trial.name(), true, trial.failedAt()));
+      Probation probation = all.get(i);
+      if (size < probation.size() && replaced.remove(probation.name()) != null) {
+        vacancies.add(new Vacancy(probation.name(), true, probation.failedAt()));
         size++;
       }
     }
-    for (Trial trial : all) {
-      if (size > trial.size() && removeVacancy(trial.name())) {
-        replaced.put(trial.name(), now);
+    for (Probation probation : all) {
+      if (size > probation.size() && removeVacancy(probation.name())) {
+        replaced.put(probation.name(), now);
         size--;
       }
     }
@@ -292,12 +293,12 @@ final class Replacements {
    * Makes a replacement final once the cluster has its size without the recent members. A job that
    * was killed does not count either, or removing it with force-leave would hide the first loss.
    */
-  private void endTrials() {
+  private void endProbations() {
     int established = door.present() - tenure.recentCount();
-    for (Trial trial : trials.all()) {
-      if (replaced.containsKey(trial.name())
-          && established + failuresUntil(trial.replacedAt()) >= trial.size()) {
-        trials.end(trial.name());
+    for (Probation probation : probations.all()) {
+      if (replaced.containsKey(probation.name())
+          && established + failuresUntil(probation.replacedAt()) >= probation.size()) {
+        probations.end(probation.name());
       }
     }
   }
@@ -308,8 +309,8 @@ final class Replacements {
 
   private boolean takeNewcomer(Predicate<String> fits) {
     Optional<String> newcomer = newcomers.keySet().stream().filter(fits).findFirst();
-    // The trials since its join have counted both the newcomer and the member that it replaces.
-    newcomer.map(newcomers::remove).ifPresent(joined -> trials.resizeSince(joined, -1));
+    // The probations since its join have counted both the newcomer and the member that it replaces.
+    newcomer.map(newcomers::remove).ifPresent(joined -> probations.resizeSince(joined, -1));
     return newcomer.isPresent();
   }
 
@@ -321,7 +322,7 @@ final class Replacements {
         vacancies.remove(i);
         if (vacancy.failed()) {
           replaced.put(vacancy.name(), time);
-          trials.begin(new Trial(vacancy.name(), vacancy.since(), now, size()));
+          probations.begin(new Probation(vacancy.name(), vacancy.since(), now, size()));
         }
         return true;
       }
@@ -346,13 +347,13 @@ final class Replacements {
     }
     tenure.expire(now);
     enforceSizes(now);
-    endTrials();
+    endProbations();
     report();
   }
 
   private void report() {
-    // First, because a replacement that is stored without its trial is final in the next run.
-    trials.report();
+    // First, because a replacement that is stored without its probation is final in the next run.
+    probations.report();
     List<String> current = decided();
     if (!current.equals(reported)) {
       reported = current;

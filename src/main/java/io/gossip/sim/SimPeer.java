@@ -66,7 +66,7 @@ public final class SimPeer {
 
   private List<MemberAddress> ignored = List.of();
   private List<String> replaced = List.of();
-  private PendingReplacements trials = PendingReplacements.NONE;
+  private PendingReplacements probations = PendingReplacements.NONE;
   private boolean left;
   private boolean labeled;
 
@@ -124,7 +124,7 @@ public final class SimPeer {
     storedSeeds = storedSeeds == null ? seeds : storedSeeds;
     peer.ignore(ignored);
     peer.resumeReplaced(replaced, names -> replaced = names);
-    peer.resumeTrials(trials, current -> trials = current);
+    peer.resumeProbations(probations, current -> probations = current);
     if (left) {
       peer.leftBefore();
     }
@@ -174,7 +174,7 @@ public final class SimPeer {
     disk = List.of();
     storedSeeds = null;
     replaced = List.of();
-    trials = PendingReplacements.NONE;
+    probations = PendingReplacements.NONE;
     left = false;
     ignored = List.of();
     state.forgetDisk();

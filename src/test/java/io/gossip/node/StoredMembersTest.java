@@ -41,7 +41,7 @@ class StoredMembersTest {
   }
 
   @Test
-  void aReplacementAndItsTrialSurviveARestart() throws Exception {
+  void aReplacementAndItsProbationSurviveARestart() throws Exception {
     within(30, second.node().close());
     rig.peers.awaitState("a", 30, "b", MemberState.DEAD);
     GossipVerticle third = rig.start(StoredPeers.options("c", first));

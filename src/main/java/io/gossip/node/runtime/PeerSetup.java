@@ -50,7 +50,7 @@ final class PeerSetup {
   private boolean leftBefore;
   private boolean left;
   private List<String> replaced = List.of();
-  private PendingReplacements trials = PendingReplacements.NONE;
+  private PendingReplacements probations = PendingReplacements.NONE;
 
   private boolean keepTags;
   private Map<String, String> tags;
@@ -96,7 +96,7 @@ final class PeerSetup {
     nameConfigured |= setup.getBoolean("nameConfigured", false);
     leftBefore |= setup.getBoolean("left", false);
     replaced = texts(setup, "replaced");
-    trials = ReplacementsJson.decode(setup.getJsonObject("trials", new JsonObject()));
+    probations = ReplacementsJson.decode(setup.getJsonObject("trials", new JsonObject()));
     keepTags = reply.getBoolean("keepTags");
     if (keepTags && setup.containsKey("tags")) {
       tags = KeptTags.restore(setup.getJsonObject("tags"), options);
@@ -152,7 +152,7 @@ final class PeerSetup {
     }
     Set<String> still = Set.copyOf(current);
     List<String> withdrawn =
-        replaced.stream().filter(name -> !still.contains(name) && onTrial(name)).toList();
+        replaced.stream().filter(name -> !still.contains(name) && onProbation(name)).toList();
     if (!withdrawn.isEmpty()) {
       LOG.info(
           "The cluster has shrunk again, which withdraws the replacement of {}",
@@ -162,13 +162,13 @@ final class PeerSetup {
     save();
   }
 
-  /** Tells a withdrawal from the return or removal of the member, which ends its trial. */
-  private boolean onTrial(String name) {
-    return trials.trials().containsKey(name);
+  /** Tells a withdrawal from the return or removal of the member, which ends its probation. */
+  private boolean onProbation(String name) {
+    return probations.probations().containsKey(name);
   }
 
-  private void trialsChanged(PendingReplacements current) {
-    trials = current;
+  private void probationsChanged(PendingReplacements current) {
+    probations = current;
     save();
   }
 
@@ -183,7 +183,7 @@ final class PeerSetup {
         !options.getLabel().isEmpty() || (keys.encrypted() && options.isVerifyOutgoing());
     peer.ignore(ignored);
     peer.resumeReplaced(replaced, this::replacedChanged);
-    peer.resumeTrials(trials, this::trialsChanged);
+    peer.resumeProbations(probations, this::probationsChanged);
     if (leftBefore) {
       peer.leftBefore();
     }
@@ -206,7 +206,7 @@ final class PeerSetup {
             .put("nameConfigured", nameConfigured)
             .put("left", left)
             .put("replaced", new JsonArray(replaced))
-            .put("trials", ReplacementsJson.encode(trials))
+            .put("trials", ReplacementsJson.encode(probations))
             .put("seeds", new JsonArray(seeds))
             .put("ignored", new JsonArray(ignored.stream().map(MemberAddress::toString).toList()));
     if (keepTags) {

@@ -1,13 +1,13 @@
 package io.gossip.node.runtime;
 
 import io.gossip.peer.PendingReplacements;
-import io.gossip.peer.PendingReplacements.Trial;
+import io.gossip.peer.PendingReplacements.Probation;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/** The field {@code trials} of the stored setup: for each member, its trial or its arrival. */
+/** The field {@code trials} of the stored setup: for each member, its probation or its arrival. */
 @NullMarked
 final class ReplacementsJson {
   private static final String FAILED_AT = "failedAt";
@@ -20,28 +20,34 @@ final class ReplacementsJson {
   static JsonObject encode(PendingReplacements pending) {
     JsonObject json = new JsonObject();
     pending.arrivals().forEach((name, at) -> json.put(name, JsonObject.of(ARRIVED_AT, at)));
-    for (Trial trial : pending.trials().values()) {
+    for (Probation probation : pending.probations().values()) {
       json.put(
-          trial.name(),
+          probation.name(),
           JsonObject.of(
-              FAILED_AT, trial.failedAt(), REPLACED_AT, trial.replacedAt(), SIZE, trial.size()));
+              FAILED_AT,
+              probation.failedAt(),
+              REPLACED_AT,
+              probation.replacedAt(),
+              SIZE,
+              probation.size()));
     }
     return json;
   }
 
   static PendingReplacements decode(JsonObject json) {
-    Map<String, Trial> trials = new TreeMap<>();
+    Map<String, Probation> probations = new TreeMap<>();
     Map<String, Long> arrivals = new TreeMap<>();
     for (String name : json.fieldNames()) {
       JsonObject row = json.getJsonObject(name);
       if (row.containsKey(ARRIVED_AT)) {
         arrivals.put(name, row.getLong(ARRIVED_AT));
       } else {
-        trials.put(
+        probations.put(
             name,
-            new Trial(name, row.getLong(FAILED_AT), row.getLong(REPLACED_AT), row.getLong(SIZE)));
+            new Probation(
+                name, row.getLong(FAILED_AT), row.getLong(REPLACED_AT), row.getLong(SIZE)));
       }
     }
-    return new PendingReplacements(trials, arrivals);
+    return new PendingReplacements(probations, arrivals);
   }
 }

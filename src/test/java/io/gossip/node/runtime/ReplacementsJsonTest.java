@@ -3,7 +3,7 @@ package io.gossip.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.peer.PendingReplacements;
-import io.gossip.peer.PendingReplacements.Trial;
+import io.gossip.peer.PendingReplacements.Probation;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class ReplacementsJsonTest {
             {"new":{"arrivedAt":7},"old":{"failedAt":5,"replacedAt":9,"size":3}}
             """);
     PendingReplacements pending =
-        new PendingReplacements(Map.of("old", new Trial("old", 5, 9, 3)), Map.of("new", 7L));
+        new PendingReplacements(Map.of("old", new Probation("old", 5, 9, 3)), Map.of("new", 7L));
 
     assertThat(ReplacementsJson.decode(stored)).isEqualTo(pending);
     assertThat(ReplacementsJson.encode(pending).encode()).isEqualTo(stored.encode());

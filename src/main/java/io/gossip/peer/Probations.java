@@ -1,6 +1,6 @@
 package io.gossip.peer;
 
-import io.gossip.peer.PendingReplacements.Trial;
+import io.gossip.peer.PendingReplacements.Probation;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,55 +15,56 @@ import org.jspecify.annotations.NullMarked;
  * them, a short job or a rolling update that starts each successor first would hide a crash.
  */
 @NullMarked
-final class ReplacementTrials {
+final class Probations {
   private final Tenure tenure;
 
   /** By the name of the failed member, oldest first. */
-  private final Map<String, Trial> trials = new LinkedHashMap<>();
+  private final Map<String, Probation> probations = new LinkedHashMap<>();
 
   private PendingReplacements reported = PendingReplacements.NONE;
   private Consumer<PendingReplacements> listener = stored -> {};
 
-  ReplacementTrials(Tenure tenure) {
+  Probations(Tenure tenure) {
     this.tenure = tenure;
   }
 
-  /** Restores the recent members, and the trials of those that are still failed. */
+  /** Restores the recent members, and the probations of those that are still failed. */
   void resume(
       PendingReplacements before, Predicate<String> failed, Consumer<PendingReplacements> changed) {
     reported = before;
     listener = changed;
     before.arrivals().forEach(tenure::resume);
-    before.trials().values().stream()
-        .filter(trial -> failed.test(trial.name()))
-        .sorted(Comparator.comparingLong(Trial::replacedAt))
+    before.probations().values().stream()
+        .filter(probation -> failed.test(probation.name()))
+        .sorted(Comparator.comparingLong(Probation::replacedAt))
         .forEach(this::begin);
   }
 
-  void begin(Trial trial) {
-    end(trial.name());
-    trials.put(trial.name(), trial);
+  void begin(Probation probation) {
+    end(probation.name());
+    probations.put(probation.name(), probation);
   }
 
   void end(String name) {
-    trials.remove(name);
+    probations.remove(name);
   }
 
   /** The oldest first. */
-  List<Trial> all() {
-    return List.copyOf(trials.values());
+  List<Probation> all() {
+    return List.copyOf(probations.values());
   }
 
-  /** Corrects the size of the trials that began at or after a time. */
+  /** Corrects the size of the probations that began at or after a time. */
   void resizeSince(long time, int by) {
-    trials.replaceAll((name, trial) -> trial.replacedAt() >= time ? trial.resized(by) : trial);
+    probations.replaceAll(
+        (name, probation) -> probation.replacedAt() >= time ? probation.resized(by) : probation);
   }
 
-  /** Tells the store about any change. Recent members matter only during a trial. */
+  /** Tells the store about any change. Recent members matter only during a probation. */
   void report() {
-    Map<String, Long> arrivals = new TreeMap<>(trials.isEmpty() ? Map.of() : tenure.recent());
-    arrivals.keySet().removeAll(trials.keySet());
-    PendingReplacements current = new PendingReplacements(new TreeMap<>(trials), arrivals);
+    Map<String, Long> arrivals = new TreeMap<>(probations.isEmpty() ? Map.of() : tenure.recent());
+    arrivals.keySet().removeAll(probations.keySet());
+    PendingReplacements current = new PendingReplacements(new TreeMap<>(probations), arrivals);
     if (!current.equals(reported)) {
       reported = current;
       listener.accept(current);
