@@ -81,9 +81,6 @@ public final class RaftHost implements Host, RaftRole {
   /** While it is set, Raft neither sends nor receives. See {@link OutdatedNodes}. */
   private @Nullable Problem outdated;
 
-  /** Whether a call or a readiness check has shown that Raft is this node's backend. */
-  private boolean needed;
-
   private String self = "";
 
   public RaftHost(RaftPeer peer, ClusterNodes nodes, Settings settings, MinorityWait wait) {
@@ -176,8 +173,7 @@ public final class RaftHost implements Host, RaftRole {
   }
 
   List<Problem> problems() {
-    Problem ofNodes = needed || consensus != null ? outdated : null;
-    return Stream.concat(Stream.ofNullable(ofNodes), storageProblems().stream()).toList();
+    return Stream.concat(Stream.ofNullable(outdated), storageProblems().stream()).toList();
   }
 
   private List<Problem> storageProblems() {
@@ -216,7 +212,6 @@ public final class RaftHost implements Host, RaftRole {
    * @throws IllegalStateException if an outdated node is present
    */
   Consensus serving() {
-    needed = true;
     if (outdated != null) {
       throw new IllegalStateException(PeerProblems.line(outdated));
     }
@@ -253,7 +248,6 @@ public final class RaftHost implements Host, RaftRole {
 
   /** See {@code GossipClusterManager#ready}. */
   public boolean ready() {
-    needed = true;
     if (!started || leaving || obstacle() != null) {
       return false;
     }
