@@ -84,17 +84,11 @@ class GroupsApartTest {
     }
     Waiting.until(
         peers.vertx(), 20, () -> peers.client("m0").members(), list -> list.members().size() == 12);
-    // Rumours that are raised together share packets, which fills some to the brim.
-    List<Future<Void>> sent = new ArrayList<>();
-    for (int i = 0; i < 12; i++) {
-      sent.add(peers.client("m0").message(Bytes.wrap(new byte[150])));
-    }
-    Future.all(sent).await(5, TimeUnit.SECONDS);
-    // A broadcast completes when it is queued, and may then wait for the packet budget.
+    // Sends bursts until one fills a datagram. After a late probe, a burst may travel over TCP.
     Waiting.until(
         peers.vertx(),
         20,
-        () -> peers.client("m0").stats(),
+        () -> burst().compose(sent -> peers.client("m0").stats()),
         stats -> stats.getJsonObject("gauges").getInteger("packets.out.largest") > 1_000);
     int largest = 0;
     for (int i = 0; i < 12; i++) {
@@ -102,6 +96,14 @@ class GroupsApartTest {
       largest = Math.max(largest, stats.getJsonObject("gauges").getInteger("packets.out.largest"));
     }
     assertTrue(largest > 1_000 && largest <= 1_400, "largest packet: " + largest);
+  }
+
+  private Future<?> burst() {
+    List<Future<Void>> sent = new ArrayList<>();
+    for (int i = 0; i < 12; i++) {
+      sent.add(peers.client("m0").message(Bytes.wrap(new byte[150])));
+    }
+    return Future.all(sent);
   }
 
   @Test
