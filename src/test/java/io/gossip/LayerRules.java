@@ -74,12 +74,13 @@ abstract class LayerRules {
           cli: vertx integration.cluster shareddata config.member config composition web client storage node remote health health.history assembly bus config.input sim member
           """);
 
-  /** The API types whose package is not that of their layer, each with where it belongs. */
+  /** The types whose package is not that of their layer, each with where it belongs. */
   private static final Map<String, List<String>> HOMES =
       table(
           """
           integration.cluster.Agreement: agreement
           integration.cluster.FencedLock: agreement
+          integration.cluster.MapIncrement: agreement
           integration.cluster.PostgresAgreement: shareddata.postgres
           integration.cluster.GossipClusterOptions: config.member
           integration.cluster.ClusteredBusOptions: config.member

@@ -208,7 +208,33 @@ public final class Gossip {
    * @since 0.8.0
    */
   public SharedData sharedData() {
-    return share.sharedData();
+    return share.member().sharedData();
+  }
+
+  /**
+   * Adds 1 to a count of the cluster that expires, and returns the count. The call that returns 1
+   * starts a window, after which the count is deleted. A rate limit needs only this call:
+   *
+   * <pre>{@code
+   * gossip.increment("rate:" + user, 60_000).map(count -> count <= 100)
+   * }</pre>
+   *
+   * <p>The call is atomic and linearizable. Its names are separate from those of {@link
+   * SharedData#getCounter}.
+   *
+   * @param ttlMillis the length of the window, at least 1; ignored while a window is open
+   * @return fails like a write to a map, and with {@code IllegalStateException} if {@link
+   *     #sharedData} would throw it or while a member of 0.8.0 shares the Raft group
+   * @since 0.9.0
+   */
+  public Future<Long> increment(String name, long ttlMillis) {
+    Objects.requireNonNull(name, "name");
+    if (ttlMillis < 1) {
+      throw new IllegalArgumentException("ttlMillis must be at least 1, was " + ttlMillis);
+    }
+    return Contexts.onCurrent(
+        vertx,
+        Future.succeededFuture().compose(_ -> share.member().data().increment(name, ttlMillis)));
   }
 
   /**

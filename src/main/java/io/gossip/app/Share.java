@@ -5,7 +5,6 @@ import io.gossip.isolation.Contexts;
 import io.gossip.web.GossipDashboard;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.shareddata.SharedData;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,11 +54,12 @@ final class Share {
         });
   }
 
-  synchronized SharedData sharedData() {
+  /** Returns the member for a call of its shared data. */
+  synchronized SharedMember member() {
     if (!endedWithVertx) {
       requireOpen();
     }
-    return Objects.requireNonNull(member).sharedData();
+    return Objects.requireNonNull(member);
   }
 
   synchronized Future<Void> close() {

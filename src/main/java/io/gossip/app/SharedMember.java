@@ -1,6 +1,7 @@
 package io.gossip.app;
 
 import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.MemberData;
 import io.gossip.composition.Composition;
 import io.gossip.config.member.Configuration;
 import io.gossip.integration.cluster.GossipClusterOptions;
@@ -33,6 +34,10 @@ final class SharedMember {
   private static final int MAX_LISTED_LOCKS = 20;
 
   private static final String UNDEPLOYED = "The member was undeployed; call Gossip.start again";
+
+  private static final String NO_DATA =
+      "This member has no shared data. Set the options sharedData (disk or memory) and"
+          + " expectNodes, or pass an Agreement to Gossip.start";
 
   private final Context context;
   private final Vertx vertx;
@@ -161,18 +166,21 @@ final class SharedMember {
 
   /** May be called on any thread once the member has started. */
   SharedData sharedData() {
-    if (managed) {
-      return vertx.sharedData();
-    }
-    String problem =
-        partStopping().isComplete()
-            ? UNDEPLOYED
-            : "This member has no shared data. Set the options sharedData (disk or memory) and"
-                + " expectNodes, or pass an Agreement to Gossip.start";
-    return LocalMember.of(vertx, configuration.address())
+    return managed ? vertx.sharedData() : new MemberSharedData(vertx, data(), locks);
+  }
+
+  /**
+   * May be called on any thread once the member has started.
+   *
+   * @throws IllegalStateException if the member has no shared data
+   */
+  MemberData data() {
+    LocalMember local = LocalMember.of(vertx, configuration.address());
+    return local
         .data()
-        .map(data -> new MemberSharedData(vertx, data, locks))
-        .orElseThrow(() -> new IllegalStateException(problem));
+        .filter(_ -> !local.lacksSharedData())
+        .orElseThrow(
+            () -> new IllegalStateException(partStopping().isComplete() ? UNDEPLOYED : NO_DATA));
   }
 
   private Future<Void> closeDashboard() {

@@ -135,7 +135,7 @@ public final class LocalMember implements Shareable {
     return () -> application.compareAndSet(offered, null);
   }
 
-  /** Returns the shared data of a member that no cluster manager runs; empty if it has none. */
+  /** Returns the shared data; empty if the member has neither that nor the cluster manager. */
   public Optional<MemberData> data() {
     return Optional.ofNullable(data.get());
   }

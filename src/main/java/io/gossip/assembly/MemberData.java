@@ -18,6 +18,14 @@ public interface MemberData {
 
   Future<Counter> counter(String name);
 
+  /** See {@code Gossip.increment}. */
+  Future<Long> increment(String name, long ttlMillis);
+
+  /** The time in epoch milliseconds. A fake has a clock of its own. */
+  default long now() {
+    return System.currentTimeMillis();
+  }
+
   /** Passes this member's part of the data to the others, before its peer announces the leave. */
   default Future<?> handOver() {
     return Future.succeededFuture();

@@ -1,5 +1,6 @@
 package io.gossip.shareddata;
 
+import io.gossip.assembly.MemberData;
 import io.gossip.assembly.Monitoring;
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.Agreement;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * clock only through a {@link RaftPeer}, so that the simulation runs it too. Thread-safe unless a
  * method says otherwise.
  */
-public final class DataNode {
+public final class DataNode implements MemberData {
   /** The limit for a custom agreement to leave, and the margin on top of Raft's own limit. */
   static final long LEAVE_MILLIS = 3_000;
 
@@ -154,10 +155,12 @@ public final class DataNode {
     withdrawReports.run();
   }
 
+  @Override
   public <K, V> Future<AsyncMap<K, V>> map(String name) {
     return agreed(used -> calls.map(used.<K, V>map(name)), "map " + name, "getLocalAsyncMap");
   }
 
+  @Override
   public Future<Lock> lock(String name, long timeoutMillis) {
     return agreed(
         used -> afterCurrentTask().compose(due -> calls.lock(() -> used.lock(name, timeoutMillis))),
@@ -165,8 +168,17 @@ public final class DataNode {
         "getLocalLock");
   }
 
+  @Override
   public Future<Counter> counter(String name) {
     return agreed(used -> calls.counter(used.counter(name)), "counter " + name, "getLocalCounter");
+  }
+
+  @Override
+  public Future<Long> increment(String name, long ttlMillis) {
+    return agreed(
+        used -> calls.write(() -> used.increment(name, ttlMillis)),
+        "counter " + name,
+        "getLocalCounter");
   }
 
   /**

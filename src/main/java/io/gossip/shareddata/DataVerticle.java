@@ -163,5 +163,10 @@ public final class DataVerticle implements Deployable {
     public Future<Counter> counter(String name) {
       return data.node().counter(name);
     }
+
+    @Override
+    public Future<Long> increment(String name, long ttlMillis) {
+      return data.node().increment(name, ttlMillis);
+    }
   }
 }

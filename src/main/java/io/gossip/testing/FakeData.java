@@ -1,6 +1,7 @@
 package io.gossip.testing;
 
 import io.gossip.assembly.MemberData;
+import io.gossip.integration.cluster.Agreement;
 import io.gossip.isolation.Contexts;
 import io.gossip.shareddata.encoding.SummedCounter;
 import io.vertx.core.Context;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * neither the application nor another fake uses. Guarded by the fake peer's lock.
  */
 @NullMarked
-final class FakeData implements MemberData {
+final class FakeData implements MemberData, Agreement {
   private static final String CLOSED = "This node has left its cluster";
 
   private final String prefix = "io.gossip.testing/" + UUID.randomUUID() + "/";
@@ -59,6 +60,11 @@ final class FakeData implements MemberData {
         .sharedData()
         .getLocalCounter(prefix + name)
         .map(counter -> new FakeCounter(this, counter));
+  }
+
+  @Override
+  public Future<Long> increment(String name, long ttlMillis) {
+    return Agreement.super.increment(name, ttlMillis);
   }
 
   @Override

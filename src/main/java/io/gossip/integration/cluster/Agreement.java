@@ -35,6 +35,18 @@ public interface Agreement {
   /** Returns the cluster-wide counter with this name. */
   Future<Counter> counter(String name);
 
+  /**
+   * Adds 1 to the count with this name, and returns it. The call that returns 1 starts a window,
+   * after which the count is deleted. The default uses only {@link #map}, with several calls; a
+   * backend with an atomic command should override it.
+   *
+   * @param ttlMillis the length of the window, at least 1; ignored while a window is open
+   * @since 0.9.0
+   */
+  default Future<Long> increment(String name, long ttlMillis) {
+    return MapIncrement.run(this, name, ttlMillis);
+  }
+
   /** Called when the node leaves the cluster. Hand over any state that other nodes depend on. */
   default Future<Void> leave() {
     return Future.succeededFuture();

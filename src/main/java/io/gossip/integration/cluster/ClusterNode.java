@@ -105,6 +105,7 @@ final class ClusterNode {
     PrivatePeer host = new PrivatePeer(options, listeners, transport);
     InnerPeer peer = host.peer();
     member.registerIn(peer.vertx(), peer.addresses().prefix());
+    member.useData(data.node());
     Future<ClusterNode> joined =
         data.start(peer, host::start)
             .map(

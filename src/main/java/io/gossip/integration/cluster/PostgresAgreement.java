@@ -134,6 +134,11 @@ public final class PostgresAgreement implements Agreement {
   }
 
   @Override
+  public Future<Long> increment(String name, long ttlMillis) {
+    return PostgresMap.increment(started().database, name, ttlMillis);
+  }
+
+  @Override
   public Future<Void> leave() {
     Started node = started;
     if (node == null) {

@@ -19,6 +19,7 @@ import io.gossip.raft.model.SnapshotRecord.Header;
 import io.gossip.raft.model.SnapshotRecord.Life;
 import io.gossip.raft.model.SnapshotRecord.LockRequest;
 import io.gossip.raft.model.SnapshotRecord.MapEntry;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -330,8 +331,26 @@ public final class DataStateMachine {
         maps.clear(name);
         yield Outcome.of(true);
       }
-      default -> write(operation);
+      default -> operation.countsInEntry() ? count(operation) : write(operation);
     };
+  }
+
+  private Outcome count(Operation operation) {
+    Entry entry = entry(operation);
+    if (entry == null || entry.value().length() < Long.BYTES) {
+      maps.put(operation.name(), operation.key(), operation.value(), expiry(operation));
+      return Outcome.of(operation.value());
+    }
+    ByteBuffer value = ByteBuffer.wrap(entry.value().toArray());
+    int at = value.capacity() - Long.BYTES;
+    Bytes raised = Bytes.wrap(value.putLong(at, value.getLong(at) + 1).array());
+    maps.put(operation.name(), operation.key(), raised, entry.expiresAt());
+    return Outcome.of(raised);
+  }
+
+  private long expiry(Operation write) {
+    long lives = write.ttlMillis();
+    return lives <= 0 || lives > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + lives;
   }
 
   private static boolean applies(Operation operation, @Nullable Bytes before) {
@@ -353,9 +372,7 @@ public final class DataStateMachine {
       if (removes) {
         maps.remove(operation.name(), operation.key());
       } else {
-        long lives = operation.ttlMillis();
-        long ends = lives <= 0 || lives > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + lives;
-        maps.put(operation.name(), operation.key(), operation.value(), ends);
+        maps.put(operation.name(), operation.key(), operation.value(), expiry(operation));
       }
     }
     return new Outcome(does, 0, before, List.of());

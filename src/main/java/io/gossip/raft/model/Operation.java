@@ -214,6 +214,20 @@ public final class Operation {
     return first;
   }
 
+  /**
+   * Stores the value if the key has none. Otherwise it adds 1 to the number in the last eight bytes
+   * of the stored value, and keeps its expiry. The outcome has the resulting value.
+   *
+   * <p>It is a {@code PUT_IF_ABSENT} with a flag, so that a replica of 0.8.0 can read the log.
+   */
+  public static Operation countInEntry(String map, Bytes key, Bytes first, long ttlMillis) {
+    return of(Kind.PUT_IF_ABSENT, map, key).with(first).numbers(ttlMillis, 1);
+  }
+
+  public boolean countsInEntry() {
+    return kind == Kind.PUT_IF_ABSENT && second == 1;
+  }
+
   /** Reads the page of a map that follows the key, or the first page without one. */
   public static Operation entries(String map, Paging paging, @Nullable Bytes after) {
     return of(Kind.ENTRIES, map, after == null ? Bytes.EMPTY : after)

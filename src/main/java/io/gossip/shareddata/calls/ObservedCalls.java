@@ -47,7 +47,7 @@ public final class ObservedCalls {
     return observe(CallKind.READ, call);
   }
 
-  <T> Future<T> write(Supplier<Future<T>> call) {
+  public <T> Future<T> write(Supplier<Future<T>> call) {
     return observe(CallKind.WRITE, call);
   }
 

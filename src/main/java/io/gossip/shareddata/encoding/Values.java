@@ -31,7 +31,7 @@ public final class Values {
    *
    * @throws IllegalArgumentException if it cannot be serialized, or has a class that is not allowed
    */
-  static Bytes encode(Object value) {
+  public static Bytes encode(Object value) {
     return switch (value) {
       case String text -> tagged(TEXT, text.getBytes(UTF_8));
       case Integer number ->

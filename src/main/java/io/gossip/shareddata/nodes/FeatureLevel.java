@@ -6,8 +6,11 @@ import io.gossip.member.Bytes;
 
 /** Advertises the feature level inside a node's description, so that both arrive together. */
 public final class FeatureLevel {
-  /** The version of the Raft control protocol. A node of 0.8.0 needs it to cooperate fully. */
-  public static final int CURRENT = 2;
+  /** The lowest level that this release works with, which is that of 0.8.0. */
+  public static final int SUPPORTED = 2;
+
+  /** The level of this release, which adds the increment that expires. */
+  public static final int CURRENT = 3;
 
   private static final String FIELD = VertxNode.FEATURE_LEVEL;
 

@@ -3,6 +3,7 @@ package io.gossip.shareddata.postgres;
 import io.gossip.member.Bytes;
 import io.gossip.shareddata.encoding.EncodedMap;
 import io.gossip.shareddata.encoding.Values;
+import io.gossip.shareddata.encoding.Windows;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
@@ -27,12 +28,32 @@ public final class PostgresMap<K, V> extends EncodedMap<K, V> {
           + ENDS
           + ") ON CONFLICT (map, key) DO UPDATE SET value = excluded.value, ends = excluded.ends";
 
+  /** Reads the clock once, so that the count and the expiry belong to the same window. */
+  private static final String COUNT =
+      "INSERT INTO gossip_map AS old VALUES ($1, $2, $3, "
+          + ENDS
+          + """
+          ) ON CONFLICT (map, key) DO UPDATE SET (value, ends) = (
+            SELECT
+              CASE WHEN expired THEN excluded.value ELSE overlay(old.value PLACING int8send(
+                ('x' || encode(substr(old.value, 2), 'hex'))::bit(64)::bigint + 1) FROM 2) END,
+              CASE WHEN expired THEN excluded.ends ELSE old.ends END
+            FROM (SELECT old.ends <= clock_timestamp() AS expired) AS clock)
+          RETURNING value""";
+
   private final PostgresDatabase database;
   private final String name;
 
   public PostgresMap(PostgresDatabase database, String name) {
     this.database = database;
     this.name = name;
+  }
+
+  /** Counts in an entry of {@link Windows}, with one statement. */
+  public static Future<Long> increment(PostgresDatabase database, String name, long ttl) {
+    return database
+        .ask(COUNT, Windows.MAP, buffer(Windows.key(name)), buffer(Windows.FIRST), millis(ttl))
+        .map(rows -> Windows.count(bytes(rows.iterator().next(), 0)));
   }
 
   @Override

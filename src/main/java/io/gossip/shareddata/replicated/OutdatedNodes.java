@@ -25,13 +25,7 @@ final class OutdatedNodes {
    * @param self the node ID of this process
    */
   static @Nullable Problem find(ClusterNodes nodes, String self) {
-    List<String> members =
-        nodes.ids().stream()
-            .filter(node -> !node.equals(self))
-            .map(VertxNode::member)
-            .filter(each -> nodes.featureLevel(each) < FeatureLevel.CURRENT)
-            .limit(MAX_NAMED)
-            .toList();
+    List<String> members = below(FeatureLevel.SUPPORTED, nodes, self);
     if (members.isEmpty()) {
       return null;
     }
@@ -42,5 +36,15 @@ final class OutdatedNodes {
             + String.join(", ", members),
         "If they hold the data, run 0.8.0 on this node, and upgrade all nodes to 0.8.0 first. Otherwise stop them.",
         members);
+  }
+
+  /** The first few other members whose nodes have a lower feature level. */
+  static List<String> below(int level, ClusterNodes nodes, String self) {
+    return nodes.ids().stream()
+        .filter(node -> !node.equals(self))
+        .map(VertxNode::member)
+        .filter(each -> nodes.featureLevel(each) < level)
+        .limit(MAX_NAMED)
+        .toList();
   }
 }

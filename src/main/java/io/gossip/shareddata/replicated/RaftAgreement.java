@@ -11,6 +11,7 @@ import io.gossip.raft.model.Later;
 import io.gossip.raft.model.Operation;
 import io.gossip.raft.model.Operation.Kind;
 import io.gossip.raft.model.Outcome;
+import io.gossip.shareddata.encoding.Windows;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.AsyncMap;
@@ -67,6 +68,32 @@ public final class RaftAgreement implements Agreement {
   }
 
   @Override
+  public Future<Long> increment(String name, long ttlMillis) {
+    Operation count =
+        Operation.countInEntry(Windows.MAP, Windows.key(name), Windows.FIRST, ttlMillis);
+    return call(consensus -> {
+          List<String> earlier = host.earlierReleases();
+          if (!earlier.isEmpty()) {
+            throw needsUpgrade(name, "these members run 0.8.0: " + String.join(", ", earlier));
+          }
+          return ask(consensus, count);
+        })
+        .map(
+            outcome -> {
+              // A leader of 0.8.0 that has just returned responds as to putIfAbsent.
+              if (!outcome.done() || outcome.value() == null) {
+                throw needsUpgrade(name, "the Raft leader runs 0.8.0");
+              }
+              return Windows.count(outcome.value());
+            });
+  }
+
+  private static RuntimeException needsUpgrade(String name, String reason) {
+    return new IllegalStateException(
+        "Cannot increment " + name + " until all members are upgraded: " + reason);
+  }
+
+  @Override
   public Future<Lock> lock(String name, long timeoutMillis) {
     return call(consensus -> consensus.lock(name, timeoutMillis, graceMillis(timeoutMillis)))
         .map(this::fenced);
@@ -106,8 +133,11 @@ public final class RaftAgreement implements Agreement {
   }
 
   Future<Outcome> ask(Operation operation) {
-    return call(
-        consensus -> consensus.ask(operation, graceMillis(TIMEOUT_MILLIS) + TIMEOUT_MILLIS));
+    return call(consensus -> ask(consensus, operation));
+  }
+
+  private CompletableFuture<Outcome> ask(Consensus consensus, Operation operation) {
+    return consensus.ask(operation, graceMillis(TIMEOUT_MILLIS) + TIMEOUT_MILLIS);
   }
 
   private long graceMillis(long timeoutMillis) {

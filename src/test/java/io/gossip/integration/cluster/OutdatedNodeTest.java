@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A plain peer stands in for a node of 0.2.0 (level 0) or 0.3.0 (level 1). */
+/** A plain peer stands in for a node of 0.2.0 (level 0), 0.3.0 (level 1) or 0.8.0 (level 2). */
 @Timeout(120)
 @Slow
 class OutdatedNodeTest {
@@ -95,6 +95,28 @@ class OutdatedNodeTest {
     }
     assertThat(List.of(a.increment(), b.increment())).containsExactly(3L, 4L);
     within(30, a.data().getLock("l"));
+  }
+
+  @Test
+  void onlyTheIncrementThatExpiresWaitsForTheLastMemberOfThePreviousRelease() throws Exception {
+    Member member = members.start(members.inMemory(1));
+    assertThat(within(30, member.gossip().increment("rate", 600_000))).isEqualTo(1);
+
+    GossipVerticle old = startOld(2);
+    POLL.untilEqual(
+        "the refusal",
+        "Cannot increment probe until all members are upgraded: these members run 0.8.0: old",
+        () -> refusal(member));
+    assertThat(member.increment()).isEqualTo(1);
+
+    await(LoopbackPeers.nodeOf(old).leave());
+    POLL.untilEqual("the end of the refusal", "", () -> refusal(member));
+    assertThat(within(30, member.gossip().increment("rate", 600_000))).isEqualTo(2);
+  }
+
+  private static String refusal(Member member) throws TimeoutException {
+    return within(
+        30, member.gossip().increment("probe", 1).map("").otherwise(Throwable::getMessage));
   }
 
   private GossipVerticle startOld(int level) throws Exception {

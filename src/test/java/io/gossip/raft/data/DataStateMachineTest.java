@@ -101,6 +101,19 @@ class DataStateMachineTest {
   }
 
   @Test
+  void aCountInAnEntryKeepsTheExpiryOfItsFirstCall() {
+    Bytes key = Bytes.ofText("k");
+    Bytes first = Bytes.ofHex("0300000000000000ff");
+    Operation count = Operation.countInEntry("name", key, first, 50);
+
+    assertThat(call(count.at(100))).isEqualTo(Outcome.of(first));
+    assertThat(call(count.at(149))).isEqualTo(Outcome.of(Bytes.ofHex("030000000000000100")));
+    assertThat(state.nextEnd()).isEqualTo(150);
+    assertThat(call(count.at(150))).isEqualTo(Outcome.of(first));
+    assertThat(state.nextEnd()).isEqualTo(200);
+  }
+
+  @Test
   void sizesFollowWritesRemovalsAndClearing() {
     call(on(Kind.PUT, "k", "1"));
     assertThat(call(on(Kind.PUT, "k", "123"))).isEqualTo(Outcome.of(true));
