@@ -67,10 +67,11 @@ abstract class LayerRules {
           config.member: vertx agreement config web storage node config.input keyed member
           shareddata.encoding: vertx member
           shareddata: vertx shareddata.encoding config.member agreement config storage node assembly bus config.input raft singleton keyed calls member
+          sessions: vertx shareddata.encoding assembly member
           testing: vertx shareddata.encoding agreement client assembly bus crdt singleton keyed member
           integration: vertx client metrics bus config.input member
           integration.cluster: vertx shareddata config.member agreement composition web storage node assembly bus config.input singleton keyed calls member
-          app: vertx shareddata config.member agreement config composition web client storage node assembly bus config.input member
+          app: vertx sessions shareddata config.member agreement config composition web client storage node assembly bus config.input member
           cli: vertx integration.cluster shareddata config.member config composition web client storage node remote health health.history assembly bus config.input sim member
           """);
 

@@ -6,6 +6,7 @@ import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.isolation.Contexts;
 import io.gossip.node.GossipOptions;
+import io.gossip.sessions.SharedSessionStore;
 import io.gossip.storage.StorageOptions;
 import io.gossip.web.DashboardRole;
 import io.gossip.web.GossipDashboard;
@@ -17,6 +18,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.SharedData;
 import io.vertx.ext.auth.User;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.sstore.SessionStore;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -74,6 +76,8 @@ import org.jspecify.annotations.Nullable;
  *       user's counter, in one verticle instance of the cluster.
  *   <li><b>Maps, locks and counters:</b> with the option {@code sharedData}, {@link #sharedData}
  *       provides them. Singletons and keyed services need that option too, unless they opt out.
+ *   <li><b>Web applications:</b> with shared data, {@link #sessionStore} keeps sessions and {@link
+ *       #increment} counts for rate limits.
  *   <li><b>Testing:</b> while a {@code FakeGossip} runs, {@code start} shares it, unless its
  *       arguments specify another event bus address. It then ignores the file, the variables and
  *       all other options, opens no port, and mounts a dashboard with default options. A fake with
@@ -212,6 +216,24 @@ public final class Gossip {
   }
 
   /**
+   * Returns a store that keeps the sessions of Vert.x Web in the {@link #sharedData}:
+   *
+   * <pre>{@code
+   * router.route().handler(SessionHandler.create(gossip.sessionStore()));
+   * }</pre>
+   *
+   * <p>The next request sees a change on any member. Concurrent changes of different keys are
+   * merged, and the second change of one key fails its save. A session expires at most a tenth of
+   * its timeout late.
+   *
+   * @throws IllegalStateException if this share is closed, or if the member has no shared data
+   * @since 0.9.0
+   */
+  public SessionStore sessionStore() {
+    return new SharedSessionStore(vertx, share.member().data());
+  }
+
+  /**
    * Adds 1 to a count of the cluster that expires, and returns the count. The call that returns 1
    * starts a window, after which the count is deleted. A rate limit needs only this call:
    *
@@ -223,8 +245,8 @@ public final class Gossip {
    * SharedData#getCounter}.
    *
    * @param ttlMillis the length of the window, at least 1; ignored while a window is open
-   * @return fails like a write to a map, and with {@code IllegalStateException} if {@link
-   *     #sharedData} would throw it or while a member of 0.8.0 shares the Raft group
+   * @return fails like a write to a map, and with {@code IllegalStateException} if this share is
+   *     closed, if the member has no shared data, or while a member of 0.8.0 shares the Raft group
    * @since 0.9.0
    */
   public Future<Long> increment(String name, long ttlMillis) {
