@@ -25,6 +25,8 @@ final class SharedSession extends AbstractSession {
 
   private final LongSupplier clock;
   private volatile @Nullable Origin origin;
+  private volatile long nextIssuedAt;
+  private volatile String destroyedId = "";
   private Future<Void> lastSave = Future.succeededFuture();
 
   /** The holder of the user can be encoded only once, so a save reuses the check's encoding. */
@@ -70,6 +72,7 @@ final class SharedSession extends AbstractSession {
   @Override
   public void destroy() {
     super.destroy();
+    destroyedId = id();
     origin = null;
   }
 
@@ -99,11 +102,21 @@ final class SharedSession extends AbstractSession {
   @Override
   public String value() {
     Origin from = origin;
-    int version =
-        from == null || !from.id.equals(id())
-            ? 1
-            : from.stored.version() + (differsFrom(from) ? 1 : 0);
-    return new SessionCookie(id(), version, clock.getAsLong()).value();
+    if (from == null || !from.id.equals(id())) {
+      return new SessionCookie(id(), 1, nextIssuedAt()).value();
+    }
+    StoredSession stored = from.stored;
+    return differsFrom(from)
+        ? new SessionCookie(id(), stored.version() + 1, nextIssuedAt()).value()
+        : new SessionCookie(id(), stored.version(), stored.issuedAt()).value();
+  }
+
+  /** The time in the cookie of the next version. It is stored, so that {@link #value} is stable. */
+  long nextIssuedAt() {
+    if (nextIssuedAt == 0) {
+      nextIssuedAt = clock.getAsLong();
+    }
+    return nextIssuedAt;
   }
 
   /** Returns the encoded values for a save. */
@@ -132,9 +145,14 @@ final class SharedSession extends AbstractSession {
     return origin;
   }
 
+  boolean wasDestroyed(String id) {
+    return id.equals(destroyedId);
+  }
+
   void saved(Origin written) {
-    if (written.id.equals(id()) && !isDestroyed()) {
+    if (!wasDestroyed(written.id)) {
       origin = written;
+      nextIssuedAt = 0;
       setVersion(written.stored.version());
     }
   }

@@ -111,6 +111,9 @@ public final class SharedSessionStore implements SessionStore {
     }
 
     Future<Void> run() {
+      if (session.wasDestroyed(id)) {
+        return Future.succeededFuture();
+      }
       Origin from = session.origin();
       if (from == null) {
         return create(values);
@@ -122,13 +125,14 @@ public final class SharedSessionStore implements SessionStore {
       return change.isEmpty() ? renew(from) : update(from.entry(), from.stored(), change);
     }
 
-    private Origin next(int version, Map<String, Bytes> stored) {
-      StoredSession written = new StoredSession(version, session.timeout(), data.now(), stored);
+    private Origin next(int version, long issuedAt, Map<String, Bytes> stored) {
+      StoredSession written =
+          new StoredSession(version, issuedAt, session.timeout(), data.now(), stored);
       return new Origin(id, written.encode(), written, values);
     }
 
     private Future<Void> create(Map<String, Bytes> stored) {
-      Origin next = next(1, stored);
+      Origin next = next(1, session.nextIssuedAt(), stored);
       return entries
           .put(id, next.entry(), next.stored().ttlMillis())
           .onSuccess(_ -> session.saved(next));
@@ -149,12 +153,14 @@ public final class SharedSessionStore implements SessionStore {
     private Future<Void> renew(Origin from) {
       StoredSession stored = from.stored();
       return stored.needsRenewal(data.now())
-          ? replace(from.entry(), next(stored.version(), stored.values())).mapEmpty()
+          ? replace(from.entry(), next(stored.version(), stored.issuedAt(), stored.values()))
+              .mapEmpty()
           : Future.succeededFuture();
     }
 
     private Future<Void> update(byte[] entry, StoredSession stored, SessionChange change) {
-      return replace(entry, next(stored.version() + 1, change.mergedInto(stored.values())))
+      Map<String, Bytes> merged = change.mergedInto(stored.values());
+      return replace(entry, next(stored.version() + 1, session.nextIssuedAt(), merged))
           .compose(
               replaced -> replaced ? report(change.conflicts(stored.values())) : retry(change));
     }

@@ -11,13 +11,15 @@ import java.util.Map;
  * A session as its map entry holds it.
  *
  * @param version rises with each change of the values, but not with a renewal
+ * @param issuedAt the time in the cookie of this version
  * @param timeout in milliseconds
  * @param writtenAt in epoch milliseconds, by the clock of the member that wrote it
  * @param values the encoded value of each key
  */
-record StoredSession(int version, long timeout, long writtenAt, Map<String, Bytes> values) {
+record StoredSession(
+    int version, long issuedAt, long timeout, long writtenAt, Map<String, Bytes> values) {
   private static final byte FORMAT = 1;
-  private static final int HEADER_BYTES = 1 + Integer.BYTES + 2 * Long.BYTES;
+  private static final int HEADER_BYTES = 1 + Integer.BYTES + 3 * Long.BYTES;
 
   /**
    * The entry outlasts the timeout by a tenth. It is renewed after half of that margin, and the
@@ -40,7 +42,7 @@ record StoredSession(int version, long timeout, long writtenAt, Map<String, Byte
       size += 2 * Integer.BYTES + each.getKey().getBytes(UTF_8).length + each.getValue().length();
     }
     ByteBuffer out = ByteBuffer.allocate(size);
-    out.put(FORMAT).putInt(version).putLong(timeout).putLong(writtenAt);
+    out.put(FORMAT).putInt(version).putLong(issuedAt).putLong(timeout).putLong(writtenAt);
     values.forEach(
         (key, value) -> {
           write(Bytes.ofText(key), out);
@@ -67,7 +69,7 @@ record StoredSession(int version, long timeout, long writtenAt, Map<String, Byte
           "Cannot read a session of format " + format + ": this release reads format " + FORMAT);
     }
     StoredSession session =
-        new StoredSession(in.getInt(), in.getLong(), in.getLong(), new HashMap<>());
+        new StoredSession(in.getInt(), in.getLong(), in.getLong(), in.getLong(), new HashMap<>());
     while (in.hasRemaining()) {
       session.values.put(read(in).text(), read(in));
     }
