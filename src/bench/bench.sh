@@ -8,7 +8,7 @@
 #        src/bench/bench.sh steps                   simulate the effect of each failure detection extension
 #        src/bench/bench.sh experiment NAME         repeat the experiments of a paper in the simulator
 # Benchmarks with options, which BENCHMARK --help lists:
-#   members calls requests one-loop agent start data-start cluster unclustered durable overhead network routing keyed scale
+#   members calls requests one-loop agent start data-start cluster unclustered durable web overhead network routing keyed scale
 # Benchmarks that run tests, without options:
 #   zones platforms partition faults silent
 # If BENCH_CLASSPATH holds the output of "classpath", all commands but the tests use that build.
@@ -69,6 +69,7 @@ product() {
     scalecube) name=ScaleCube version=$(artifact scalecube-cluster) ;;
     pekko) name=Pekko version=$(artifact 'pekko-cluster-sharding[^/]*') ;;
     etcd) name=etcd version=$("${ETCD:-etcd}" --version | sed -n 's/^etcd Version: //p') ;;
+    redis) name=Redis version=$(redis-server --version | grep -oP ' v=\K[\d.]+') ;;
     SIDECAR) name=HAProxy version=$(haproxy -v | grep -oP '^HAProxy version \K[\d.]+') ;;
     memberlist)
       path=$GOPATH/src/github.com/hashicorp/memberlist
@@ -130,7 +131,7 @@ measure() {
 
 benchmark=${1:-} options=() baseline='' measured=''
 case $benchmark in
-  members | calls | requests | one-loop | agent | start | data-start | cluster | unclustered | durable | overhead | network | routing | keyed | scale | show | publish) ;;
+  members | calls | requests | one-loop | agent | start | data-start | cluster | unclustered | durable | web | overhead | network | routing | keyed | scale | show | publish) ;;
   zones | platforms | partition | faults | silent)
     [ $# = 1 ] || usage
     measured=$(cd "$root" && commit)

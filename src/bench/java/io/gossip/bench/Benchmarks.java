@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
       ManagersBench.Unclustered.class,
       ManagersBench.Durable.class,
       ManagersBench.Delayed.class,
+      WebBench.class,
       OverheadBench.class,
       RoutingBench.class,
       KeyedBench.class,
