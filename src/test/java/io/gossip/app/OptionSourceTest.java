@@ -13,6 +13,8 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,7 +52,8 @@ class OptionSourceTest {
       quoteCharacter = '"',
       textBlock =
           """
-          json    | classes/*.yaml=encrypted                      |          | JSON configuration | classes/*.yaml
+          json    | classes/*.yaml=encrypted                      |          | JSON configuration |
+          json    | *.yaml=encrypted                              |          | JSON configuration |
           json    | own.yaml=encrypted                            | own.yaml | JSON configuration | own.yaml
           json    | *.json=plain                                  |          | JSON configuration |
           code    | classes/*.yml=broken                          |          | application's code | classes/*.yml
@@ -97,6 +100,23 @@ class OptionSourceTest {
     assertThat(String.join("\n", run("two", "own.yaml")))
         .contains("own.yaml", "application's code")
         .doesNotContain("Ignoring");
+  }
+
+  /** Only reads the options, so that no member listens beyond loopback. */
+  @ParameterizedTest
+  @CsvSource({"encrypted, 0.0.0.0, 1", "encrypted, 127.0.0.1, 0", "labeled, 0.0.0.0, 0"})
+  void jsonCausesAWarningOnlyIfItExposesAnUnencryptedMember(String file, String host, int warnings)
+      throws Exception {
+    Files.writeString(folder.resolve("vertx-gossip.yaml"), CONTENTS.get(file));
+    ClassLoader previous = Thread.currentThread().getContextClassLoader();
+    try (var application = new URLClassLoader(new URL[] {folder.toUri().toURL()}, previous)) {
+      Thread.currentThread().setContextClassLoader(application);
+      var read = ConfigFile.read(JsonObject.of("gossip", JsonObject.of("host", host)), Map.of());
+
+      assertThat(read.source().unread()).hasSize(warnings);
+    } finally {
+      Thread.currentThread().setContextClassLoader(previous);
+    }
   }
 
   @ParameterizedTest

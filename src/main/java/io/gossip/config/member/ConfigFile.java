@@ -22,6 +22,7 @@ public final class ConfigFile {
   public static final String PROPERTY = "vertx.gossip.config";
 
   static final String NO_FILE = "the defaults";
+  static final String JSON = "the JSON configuration";
   static final List<String> RESOURCES =
       List.of("vertx-gossip.json", "vertx-gossip.yaml", "vertx-gossip.yml");
 
@@ -78,8 +79,7 @@ public final class ConfigFile {
 
   /** Like {@link #read(Map)}, for JSON that takes the place of the file. */
   public static Configuration read(JsonObject json, Map<String, String> environment) {
-    return options(
-        "the JSON configuration", ConfigReader.withoutComments(json.copy()), environment);
+    return options(JSON, ConfigReader.withoutComments(json.copy()), environment);
   }
 
   private static Configuration options(

@@ -1,6 +1,7 @@
 package io.gossip.config.member;
 
 import io.gossip.config.input.ConfigReader;
+import io.gossip.config.input.Loopback;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.json.JsonObject;
@@ -45,13 +46,14 @@ final class UnreadFiles {
     for (URL resource : ConfigFile.resources()) {
       if (!resource.toString().equals(source)
           && differs(() -> reader.read(resource))
-          && (!source.equals(named) || losesKey(resource))) {
+          && (!source.equals(named) || losesKey(() -> reader.read(resource)))
+          && !harmlessBesideJson(() -> reader.read(resource))) {
         warnings.put(resource.toString(), precedence());
       }
     }
     for (String name : ConfigFile.RESOURCES) {
       File file = new File(name);
-      if (differs(file)) {
+      if (differs(file) && !harmlessBesideJson(() -> reader.read(file.toPath()))) {
         warnings.putIfAbsent(
             url(file),
             source.equals(ConfigFile.NO_FILE)
@@ -90,11 +92,20 @@ final class UnreadFiles {
   }
 
   /**
+   * Tests pass JSON beside the production file. That deserves a warning only if it turns encryption
+   * off for a member that other hosts can reach.
+   */
+  private boolean harmlessBesideJson(Supplier<JsonObject> file) {
+    return source.equals(ConfigFile.JSON)
+        && (Loopback.is(options.getGossip().getHost()) || !losesKey(file));
+  }
+
+  /**
    * The system property is the usual way to replace a packaged file, which an operator cannot
    * remove. That deserves a warning only if it turns encryption off.
    */
-  private boolean losesKey(URL resource) {
-    JsonObject content = contentOf(() -> reader.read(resource));
+  private boolean losesKey(Supplier<JsonObject> file) {
+    JsonObject content = contentOf(file);
     return !options.getGossip().hasKey()
         && content != null
         && content.getValue("gossip") instanceof JsonObject gossip
