@@ -21,9 +21,14 @@ public interface MemberData {
   /** See {@code Gossip.increment}. */
   Future<Long> increment(String name, long ttlMillis);
 
-  /** The time in epoch milliseconds. A fake has a clock of its own. */
+  /** A fake has a clock of its own. */
+  default MemberClock clock() {
+    return SystemClock.SYSTEM;
+  }
+
+  /** The time of the {@link #clock} in epoch milliseconds. */
   default long now() {
-    return System.currentTimeMillis();
+    return clock().now();
   }
 
   /** Passes this member's part of the data to the others, before its peer announces the leave. */

@@ -3,23 +3,26 @@ package io.gossip.testing;
 import io.gossip.assembly.MemberData;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.isolation.Contexts;
+import io.gossip.member.Bytes;
 import io.gossip.shareddata.encoding.SummedCounter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shared data of a fake cluster. Maps and counters are local ones of Vert.x, under names that
- * neither the application nor another fake uses. Guarded by the fake peer's lock.
+ * The shared data of a fake cluster. Counters are local ones of Vert.x, under names that neither
+ * the application nor another fake uses. Guarded by the fake peer's lock.
  */
 @NullMarked
 final class FakeData implements MemberData, Agreement {
@@ -31,6 +34,8 @@ final class FakeData implements MemberData, Agreement {
   private final FakeMembers members;
   private final FakeRaft raft;
   private final FakeLocks locks;
+  private final FakeClock clock;
+  private final Map<String, Map<Bytes, FakeMap.Stored>> maps = new ConcurrentHashMap<>();
 
   /** Belongs to no verticle, because an undeployment would cancel the timers of TTLs and locks. */
   private final Context context;
@@ -44,14 +49,18 @@ final class FakeData implements MemberData, Agreement {
     this.raft = raft;
     this.context = Contexts.detached(vertx);
     this.locks = new FakeLocks(this, vertx, raft::nextToken);
+    this.clock = new FakeClock(context);
+  }
+
+  @Override
+  public FakeClock clock() {
+    return clock;
   }
 
   @Override
   public <K, V> Future<AsyncMap<K, V>> map(String name) {
-    return vertx
-        .sharedData()
-        .<Buffer, Buffer>getLocalAsyncMap(prefix + name)
-        .map(entries -> new FakeMap<>(this, entries));
+    return Future.succeededFuture(
+        new FakeMap<>(this, maps.computeIfAbsent(name, _ -> new HashMap<>())));
   }
 
   @Override

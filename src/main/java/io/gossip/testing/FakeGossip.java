@@ -18,6 +18,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +51,8 @@ import java.util.function.Function;
 public final class FakeGossip {
   /** The member name of the application's own peer. */
   public static final String SELF = "self";
+
+  private static final long MAX_ADVANCE_DAYS = 36_500;
 
   private final FakePeer peer;
 
@@ -230,6 +234,24 @@ public final class FakeGossip {
   /** Simulates an automatic recovery from a lost Raft quorum. */
   public Recovery recover() {
     return peer.locked(() -> peer.raft().recover(""));
+  }
+
+  /**
+   * Moves the clock of scheduled jobs and expiries: the TTLs of maps and state keys, {@code
+   * Gossip.increment} and the session store. The clock follows real time until the first call, and
+   * then moves only with this method. Timeouts and other timers keep real time.
+   *
+   * @param duration 0 to 36,500 days, in whole milliseconds
+   * @return the new time. The clock stops at each due time until that run has ended, so a job that
+   *     never ends keeps the future from completing
+   * @since 0.9.0
+   */
+  public Future<Instant> advance(Duration duration) {
+    if (duration.isNegative() || duration.compareTo(Duration.ofDays(MAX_ADVANCE_DAYS)) > 0) {
+      throw new IllegalArgumentException(
+          "duration must be between 0 and " + MAX_ADVANCE_DAYS + " days, was " + duration);
+    }
+    return peer.data().clock().advance(duration.toMillis());
   }
 
   /** Simulates a user event from another member. */

@@ -6,119 +6,120 @@ import io.gossip.member.Bytes;
 import io.gossip.shareddata.encoding.EncodedMap;
 import io.gossip.shareddata.encoding.Values;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.shareddata.AsyncMap;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps encoded entries in a local map of Vert.x. That map alone would share the objects with the
- * application, and hide both a forgotten {@code put} and a value that cannot be serialized.
+ * Keeps entries encoded. Sharing the objects with the application would hide both a forgotten
+ * {@code put} and a value that cannot be serialized.
  */
 @NullMarked
 final class FakeMap<K, V> extends EncodedMap<K, V> {
-  private final FakeData data;
-  private final AsyncMap<Buffer, Buffer> map;
+  /** A value, and the time on the fake's clock at which it expires. */
+  record Stored(Bytes value, long expiry) {}
 
-  FakeMap(FakeData data, AsyncMap<Buffer, Buffer> map) {
+  private final FakeData data;
+
+  /** Used on the data's context. An expired entry stays until a call finds it. */
+  private final Map<Bytes, Stored> entries;
+
+  FakeMap(FakeData data, Map<Bytes, Stored> entries) {
     this.data = data;
-    this.map = map;
+    this.entries = entries;
   }
 
   @Override
   public Future<@Nullable Bytes> getBytes(Bytes key) {
-    return value(() -> map.get(buffer(key)));
+    return update(key, _ -> false, null, 0);
   }
 
   @Override
   public Future<Void> putBytes(Bytes key, Bytes value, long ttl) {
-    Buffer k = buffer(key);
-    Buffer v = buffer(value);
-    return data.call(() -> ttl > 0 ? map.put(k, v, ttl) : map.put(k, v));
+    return update(key, _ -> true, value, ttl).mapEmpty();
   }
 
   @Override
   public Future<@Nullable Bytes> putBytesIfAbsent(Bytes key, Bytes value, long ttl) {
-    Buffer k = buffer(key);
-    Buffer v = buffer(value);
-    return value(() -> ttl > 0 ? map.putIfAbsent(k, v, ttl) : map.putIfAbsent(k, v));
+    return update(key, Objects::isNull, value, ttl);
   }
 
   @Override
   public Future<@Nullable Bytes> removeBytes(Bytes key) {
-    return value(() -> map.remove(buffer(key)));
+    return update(key, _ -> true, null, 0);
   }
 
   @Override
   public Future<Attempt> removeBytesIf(Bytes key, Bytes expected) {
-    return attempt(key, () -> map.removeIfPresent(buffer(key), buffer(expected)));
+    return attempt(key, expected, null, 0);
   }
 
   @Override
   public Future<@Nullable Bytes> replaceBytes(Bytes key, Bytes value, long ttl) {
-    Buffer k = buffer(key);
-    Buffer v = buffer(value);
-    return value(() -> ttl > 0 ? map.replace(k, v, ttl) : map.replace(k, v));
+    return update(key, Objects::nonNull, value, ttl);
   }
 
   @Override
   public Future<Attempt> replaceBytesIf(Bytes key, Bytes expected, Bytes value, long ttl) {
-    Buffer k = buffer(key);
-    Buffer old = buffer(expected);
-    Buffer v = buffer(value);
-    return attempt(
-        key,
-        () -> ttl > 0 ? map.replaceIfPresent(k, old, v, ttl) : map.replaceIfPresent(k, old, v));
+    return attempt(key, expected, value, ttl);
   }
 
   @Override
   public Future<Void> clear() {
-    return data.call(map::clear);
+    return data.call(
+        () -> {
+          entries.clear();
+          return Future.succeededFuture();
+        });
   }
 
   @Override
   public Future<Integer> size() {
-    return data.call(map::size);
+    return unexpired().map(Map::size);
   }
 
   @Override
   public Future<Map<K, V>> entries() {
-    return data.call(map::entries)
+    return unexpired()
         .map(
             all ->
                 all.entrySet().stream()
                     .collect(
                         toMap(
-                            entry -> Values.<K>decode(bytes(entry.getKey())),
-                            entry -> Values.<V>decode(bytes(entry.getValue())),
+                            entry -> Values.<K>decode(entry.getKey()),
+                            entry -> Values.<V>decode(entry.getValue().value),
                             (first, second) -> second)));
   }
 
-  private Future<@Nullable Bytes> value(Supplier<Future<Buffer>> operation) {
-    return data.call(operation).map(FakeMap::bytesOrNull);
-  }
-
-  private Future<Attempt> attempt(Bytes key, Supplier<Future<Boolean>> write) {
+  private Future<Map<Bytes, Stored>> unexpired() {
     return data.call(
-        () ->
-            write
-                .get()
-                .compose(
-                    applied ->
-                        map.get(buffer(key)).map(now -> new Attempt(applied, bytesOrNull(now)))));
+        () -> {
+          long now = data.now();
+          entries.values().removeIf(stored -> stored.expiry <= now);
+          return Future.succeededFuture(Map.copyOf(entries));
+        });
   }
 
-  private static Buffer buffer(Bytes bytes) {
-    return Buffer.buffer(bytes.toArray());
+  private Future<Attempt> attempt(Bytes key, Bytes expected, @Nullable Bytes value, long ttl) {
+    return update(key, expected::equals, value, ttl)
+        .map(previous -> new Attempt(expected.equals(previous), previous));
   }
 
-  private static Bytes bytes(Buffer buffer) {
-    return Bytes.wrap(buffer.getBytes());
-  }
-
-  private static @Nullable Bytes bytesOrNull(@Nullable Buffer buffer) {
-    return buffer == null ? null : bytes(buffer);
+  /** Writes a value, or removes the entry for null, if the previous value fits. Returns that. */
+  private Future<@Nullable Bytes> update(
+      Bytes key, Predicate<@Nullable Bytes> fits, @Nullable Bytes value, long ttl) {
+    return data.call(
+        () -> {
+          long now = data.now();
+          Stored stored = entries.computeIfPresent(key, (_, old) -> old.expiry <= now ? null : old);
+          Bytes previous = stored == null ? null : stored.value;
+          if (fits.test(previous)) {
+            long expiry = ttl == 0 || ttl > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + ttl;
+            entries.compute(key, (_, _) -> value == null ? null : new Stored(value, expiry));
+          }
+          return Future.succeededFuture(previous);
+        });
   }
 }

@@ -715,14 +715,16 @@ final class FakePeer {
   private StateEntry write(StateSetRequest request) {
     StateEntry entry = state.set(self, members.run(), request);
     if (request.ttlMillis() > 0) {
-      vertx.setTimer(
-          request.ttlMillis(),
-          over ->
-              locked(
-                  () -> {
-                    state.expire(entry);
-                    return entry;
-                  }));
+      data.clock()
+          .at(
+              vertx,
+              data.now() + request.ttlMillis(),
+              () ->
+                  locked(
+                      () -> {
+                        state.expire(entry);
+                        return entry;
+                      }));
     }
     return entry;
   }
