@@ -9,7 +9,7 @@ import io.vertx.core.Vertx;
 public class Billing extends VerticleBase {
   /** A store that refuses tokens lower than the highest that it has seen. */
   interface Ledger {
-    Future<Void> chargeDueInvoices(long token);
+    Future<Void> charge(String invoice, long token);
   }
 
   private final Ledger ledger;
@@ -29,7 +29,14 @@ public class Billing extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    vertx.setPeriodic(0, 60_000, due -> ledger.chargeDueInvoices(token));
-    return Future.succeededFuture();
+    return vertx
+        .eventBus()
+        .<String>consumer(
+            "invoices",
+            invoice ->
+                ledger
+                    .charge(invoice.body(), token)
+                    .onComplete(invoice::reply, cause -> invoice.fail(500, cause.getMessage())))
+        .completion();
   }
 }

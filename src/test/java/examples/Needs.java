@@ -1,12 +1,11 @@
 package examples;
 
+import io.gossip.app.Gossip;
 import io.gossip.client.GossipClient;
 import io.gossip.client.LiveGroup;
-import io.gossip.client.SingletonDeployment;
 import io.gossip.integration.resolver.GossipResolver;
 import io.gossip.integration.resolver.ServiceAddress;
 import io.gossip.member.Member;
-import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -15,9 +14,11 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.endpoint.LoadBalancer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Minimal examples of common tasks. */
 final class Needs {
@@ -94,11 +95,9 @@ final class Needs {
     // end::event[]
   }
 
-  Future<SingletonDeployment> job(Runnable cleanUp, long everyMillis) {
+  static Future<?> job(Gossip gossip, Duration period, Supplier<Future<?>> cleanUp) {
     // tag::job[]
-    Deployable job =
-        context -> Future.succeededFuture(vertx.setPeriodic(everyMillis, due -> cleanUp.run()));
-    return client.singleton("clean-up", () -> job);
+    return gossip.schedule("clean-up", period, (due, token) -> cleanUp.get());
     // end::job[]
   }
 }

@@ -2,11 +2,14 @@ package examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.app.Gossip;
 import io.gossip.testing.FakeGossip;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -64,7 +67,14 @@ class NeedsTest {
   @Test
   void theOnlyMemberDoesTheJob() throws Exception {
     BlockingQueue<String> done = new LinkedBlockingQueue<>();
-    needs.job(() -> done.add("cleaned up"), 20).await(20, TimeUnit.SECONDS);
+    Gossip.start(vertx)
+        .compose(
+            gossip ->
+                Needs.job(
+                    gossip,
+                    Duration.ofMillis(20),
+                    () -> Future.succeededFuture(done.add("cleaned up"))))
+        .await(20, TimeUnit.SECONDS);
     assertEquals("cleaned up", done.poll(20, TimeUnit.SECONDS));
   }
 }

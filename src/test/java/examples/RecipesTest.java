@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.LocalHttp;
 import io.gossip.Slow;
+import io.gossip.app.Gossip;
 import io.gossip.bus.QueryRequest;
 import io.gossip.client.GossipClient;
 import io.gossip.client.Leadership;
+import io.gossip.client.LiveGroup;
 import io.gossip.harness.Poll;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -20,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -164,7 +168,13 @@ class RecipesTest {
     members.run(
         (vertx, client) -> {
           int instance = instances.getAndIncrement();
-          return new Needs(vertx).job(() -> runs.add(instance), 20);
+          return Gossip.start(vertx)
+              .compose(
+                  gossip ->
+                      Needs.job(
+                          gossip,
+                          Duration.ofMillis(20),
+                          () -> Future.succeededFuture(runs.add(instance))));
         });
     POLL.until("50 runs", () -> runs.size() >= 50, runs::toString);
     assertThat(Set.copyOf(runs)).hasSize(1);
@@ -177,18 +187,19 @@ class RecipesTest {
   }
 
   @Test
-  void oneSchedulerRequestsAReport() throws Exception {
+  void oneMemberHasTheWaitingRoom() throws Exception {
     members.startWithSharedData();
-    AtomicInteger reports = new AtomicInteger();
-    members
-        .all()
-        .forEach(vertx -> vertx.eventBus().consumer("reports", due -> reports.incrementAndGet()));
+    members.deploy(Tickets::new);
 
-    members.deploy(Reports::new);
-
-    POLL.until("a report", () -> reports.get() > 0, () -> "");
+    LiveGroup all = GossipClient.create(members.vertx(0)).group();
+    Callable<Long> rooms =
+        () ->
+            await(all.requestAll("admit", JsonObject.of())).values().stream()
+                .filter(AsyncResult::succeeded)
+                .count();
+    POLL.untilEqual("one waiting room", 1L, rooms);
     members.awaitReplication();
-    assertThat(reports).hasValue(1);
+    assertThat(rooms.call()).isEqualTo(1);
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.Slow;
 import io.gossip.harness.Poll;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.jdbcclient.JDBCConnectOptions;
@@ -51,12 +52,20 @@ class SharedDataRecipesTest {
     List<Long> tokens = new CopyOnWriteArrayList<>();
     members.run(
         (vertx, client) ->
-            Billing.offer(vertx, token -> Future.succeededFuture(tokens.add(token)).mapEmpty())
+            Billing.offer(vertx, (_, token) -> Future.succeededFuture(tokens.add(token)).mapEmpty())
                 .mapEmpty());
 
-    POLL.until("a charge", () -> !tokens.isEmpty(), () -> "");
+    POLL.untilEqual(
+        "a charge",
+        true,
+        () ->
+            await(
+                members.vertx(0).eventBus().request("invoices", "42").map(true).otherwise(false)));
     members.awaitReplication();
-    assertThat(tokens).hasSize(1);
+    for (Vertx vertx : members.all()) {
+      await(vertx.eventBus().request("invoices", "43"));
+    }
+    assertThat(tokens).hasSize(4).containsOnly(tokens.getFirst());
   }
 
   @Test

@@ -3,10 +3,13 @@ package examples;
 import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.client.GossipClient;
+import io.gossip.node.Waiting;
 import io.gossip.testing.FakeGossip;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,17 +24,24 @@ class SingletonsTest {
   }
 
   @Test
-  void theSchedulerMovesHereWhenItsMemberFails() throws Exception {
-    Promise<Void> report = Promise.promise();
-    vertx.eventBus().consumer("reports", message -> report.tryComplete());
+  void theWaitingRoomMovesHereWhenItsMemberFails() throws Exception {
     // tag::fake[]
     FakeGossip fake = FakeGossip.create(vertx);
     fake.join("other");
-    fake.singleton("other", "scheduler"); // it runs there
-    await(vertx.deployVerticle(new Reports()));
+    fake.singleton("other", "waiting-room"); // it runs there
+    await(vertx.deployVerticle(new Tickets()));
     fake.fail("other"); // and now starts here
     // end::fake[]
-    await(report.future());
+    GossipClient client = GossipClient.create(vertx);
+    JsonObject ada = JsonObject.of("visitor", "ada");
+    Waiting.until(
+        vertx,
+        20,
+        () -> client.request(FakeGossip.SELF, "enter", ada).map(true).otherwise(false),
+        entered -> entered);
+    assertEquals(
+        JsonObject.of("result", "ada"),
+        await(client.request(FakeGossip.SELF, "admit", JsonObject.of())));
   }
 
   @Test
@@ -41,10 +51,15 @@ class SingletonsTest {
     await(
         Billing.offer(
             vertx,
-            token -> {
+            (invoice, token) -> {
               charged.tryComplete(token);
               return Future.succeededFuture();
             }));
+    Waiting.until(
+        vertx,
+        20,
+        () -> vertx.eventBus().request("invoices", "42").map(true).otherwise(false),
+        sent -> sent);
     assertEquals(1, await(charged.future()));
   }
 }

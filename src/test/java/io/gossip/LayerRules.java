@@ -46,13 +46,14 @@ abstract class LayerRules {
           calls: member
           keyed: calls member
           singleton: keyed calls member
+          jobs: calls member
           raft: member
           sim: peer serf state protocol wire message member
           isolation: vertx member
           config.input: vertx member
           health.wording: member
           bus: vertx health.wording singleton keyed member
-          assembly: vertx bus singleton keyed calls member
+          assembly: vertx bus jobs singleton keyed calls member
           health.history: vertx bus singleton member
           health: vertx health.history bus member
           metrics: vertx member
@@ -60,7 +61,7 @@ abstract class LayerRules {
           node: vertx remote assembly bus config.input calls peer serf state crdt protocol wire message member
           storage: vertx health.history assembly bus config.input member
           client: vertx assembly bus config.input crdt singleton keyed calls member
-          web: vertx client metrics health health.history assembly bus config.input singleton member
+          web: vertx client metrics health health.history assembly bus config.input jobs singleton member
           composition: vertx web storage node
           config: vertx web storage node config.input member
           agreement: vertx
@@ -71,7 +72,7 @@ abstract class LayerRules {
           testing: vertx shareddata.encoding agreement client assembly bus crdt singleton keyed member
           integration: vertx client metrics bus config.input member
           integration.cluster: vertx shareddata config.member agreement composition web storage node assembly bus config.input singleton keyed calls member
-          app: vertx sessions shareddata config.member agreement config composition web client storage node assembly bus config.input member
+          app: vertx sessions shareddata config.member agreement config composition web client storage node assembly bus config.input jobs member
           cli: vertx integration.cluster shareddata config.member config composition web client storage node remote health health.history assembly bus config.input sim member
           """);
 
@@ -106,7 +107,7 @@ abstract class LayerRules {
               + "|node\\.(?!GossipVerticle$)\\w+"
               + "|web\\.WebOptions(Converter)?");
 
-  static final String CORE = "member|message|protocol|serf|crdt|state|peer|keyed|singleton";
+  static final String CORE = "member|message|protocol|serf|crdt|state|peer|keyed|singleton|jobs";
 
   private record Use(String user, String used) {}
 

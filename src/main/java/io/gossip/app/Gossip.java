@@ -1,10 +1,14 @@
 package io.gossip.app;
 
+import io.gossip.assembly.MemberClock;
 import io.gossip.client.GossipClient;
+import io.gossip.client.Registration;
+import io.gossip.config.input.OptionRule;
 import io.gossip.config.member.Configuration;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.isolation.Contexts;
+import io.gossip.jobs.Schedule;
 import io.gossip.node.GossipOptions;
 import io.gossip.sessions.SharedSessionStore;
 import io.gossip.storage.StorageOptions;
@@ -19,6 +23,8 @@ import io.vertx.core.shareddata.SharedData;
 import io.vertx.ext.auth.User;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.sstore.SessionStore;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -71,7 +77,10 @@ import org.jspecify.annotations.Nullable;
  *       JsonObject)} calls all. On each, one {@link GossipClient#onRequest} handler responds. A
  *       user event reaches every {@link GossipClient#onEvent} handler for its name.
  *   <li><b>Singletons:</b> {@link GossipClient#singleton(String, java.util.function.Supplier)
- *       GossipClient.singleton} runs a job on one member, however many verticle instances offer it.
+ *       GossipClient.singleton} runs a verticle on one member, however many verticle instances
+ *       offer it.
+ *   <li><b>Scheduled jobs:</b> with shared data, {@link #schedule(String, Duration, ScheduledJob)
+ *       schedule} runs a job once in the cluster for each due time.
  *   <li><b>Keyed services:</b> {@link GossipClient#keyed} keeps the state of each key, such as a
  *       user's counter, in one verticle instance of the cluster.
  *   <li><b>Maps, locks and counters:</b> with the option {@code sharedData}, {@link #sharedData}
@@ -86,6 +95,9 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class Gossip {
+  private static final int MAX_JOB_NAME_BYTES = 200;
+  private static final Duration MAX_PERIOD = Duration.ofDays(3_650);
+
   private final Vertx vertx;
   private final Share share;
   private final String address;
@@ -257,6 +269,62 @@ public final class Gossip {
     return Contexts.onCurrent(
         vertx,
         Future.succeededFuture().compose(_ -> share.member().data().increment(name, ttlMillis)));
+  }
+
+  /**
+   * Runs a job once in the cluster for each multiple of the period since the epoch, so a daily job
+   * runs at midnight UTC. Call it in every verticle instance that may run the job:
+   *
+   * <pre>{@code
+   * gossip.schedule("clean-up", Duration.ofHours(1), (due, token) -> store.cleanUp(due))
+   * }</pre>
+   *
+   * <p>The job runs on the context of one of these callers. Runs do not overlap, unless a member
+   * that was declared failed continues its own. One late run replaces the due times that pass
+   * during an outage or a long run. A run is repeated if its member crashes, or stops before the
+   * run has succeeded; a graceful stop waits 20 s for it. Any other failure is a health finding,
+   * and is not repeated.
+   *
+   * @param name identifies the job in the cluster, 1 to 200 bytes. Shared data keeps a small record
+   *     for each name
+   * @param period 1 ms to 3,650 days, in whole milliseconds
+   * @return the offer to run the job, which ends when it is closed, with the calling verticle, and
+   *     with Vert.x. Fails with {@code IllegalStateException} if this share is closed, or if the
+   *     member has no shared data
+   * @since 0.9.0
+   */
+  public Future<Registration> schedule(String name, Duration period, ScheduledJob job) {
+    Objects.requireNonNull(period, "period");
+    if (period.compareTo(Duration.ofMillis(1)) < 0 || period.compareTo(MAX_PERIOD) > 0) {
+      throw OptionRule.broken(
+          "period", "be between 1 ms and " + MAX_PERIOD.toDays() + " days", period);
+    }
+    return offer(name, Schedule.every(period.toMillis()), job);
+  }
+
+  /**
+   * Like {@link #schedule(String, Duration, ScheduledJob)}, with a function for the due times.
+   *
+   * @param next returns the first due time after its argument, or {@code null} if there is none.
+   *     The argument can be in the past. The function is called on any thread, and must not block.
+   *     If it throws or returns no later time, this call fails, or afterwards health reports it
+   * @since 0.9.0
+   */
+  public Future<Registration> schedule(
+      String name, Function<Instant, @Nullable Instant> next, ScheduledJob job) {
+    return offer(name, Schedule.of(Objects.requireNonNull(next, "next")), job);
+  }
+
+  private Future<Registration> offer(String name, Schedule schedule, ScheduledJob job) {
+    OptionRule.bytes("name", Objects.requireNonNull(name, "name"), MAX_JOB_NAME_BYTES);
+    Objects.requireNonNull(job, "job");
+    return Future.succeededFuture()
+        .compose(
+            _ -> {
+              MemberClock clock = share.member().data().clock();
+              schedule.after(clock.now()); // A broken function should fail the deployment.
+              return JobOffer.open(vertx, address, clock, name, schedule, job);
+            });
   }
 
   /**

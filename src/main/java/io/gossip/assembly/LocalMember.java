@@ -47,6 +47,7 @@ public final class LocalMember implements Shareable {
 
   public LocalMember() {
     monitoring.sections().add(stats -> ServiceStats.addTo(stats, this));
+    monitoring.report(() -> LocalJobs.problems(this));
   }
 
   /** Returns the member with this address prefix, whether or not its peer is deployed. */

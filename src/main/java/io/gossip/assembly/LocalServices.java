@@ -37,6 +37,7 @@ public final class LocalServices {
   final Map<String, Keyed> keyed = new ConcurrentHashMap<>();
   final Set<Singleton> singletons = ConcurrentHashMap.newKeySet();
   final Map<String, Candidate> candidates = new ConcurrentHashMap<>();
+  final Set<LocalJobs.Offer> jobs = ConcurrentHashMap.newKeySet();
   private final Map<String, Integer> candidacies = new ConcurrentHashMap<>();
   private final AtomicReference<@Nullable Relay> relay = new AtomicReference<>();
   private final RequestPort requestPort = new RequestPort();
@@ -61,6 +62,12 @@ public final class LocalServices {
   public Runnable addCandidate(String name, Candidate candidate) {
     candidates.put(name, candidate);
     return () -> candidates.remove(name, candidate);
+  }
+
+  /** Adds an offer, and returns an action that removes it. */
+  public Runnable addJob(LocalJobs.Offer offer) {
+    jobs.add(offer);
+    return () -> jobs.remove(offer);
   }
 
   /** Changes the number of elections for a task, and returns the new number. */
