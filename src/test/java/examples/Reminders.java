@@ -1,5 +1,6 @@
 package examples;
 
+import io.gossip.app.Gossip;
 import io.gossip.client.GossipClient;
 import io.gossip.client.KeyedService;
 import io.vertx.core.Future;
@@ -9,8 +10,9 @@ import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.Tuple;
+import java.time.Duration;
 
-// tag::singleton[]
+// tag::job[]
 /** Sends each due row as a request, and deletes it once the request has succeeded. */
 public class Reminders extends VerticleBase {
   static final String TABLE =
@@ -31,28 +33,25 @@ public class Reminders extends VerticleBase {
     this.database = database;
   }
 
-  /** Call this on every member that may send the reminders. */
-  public static Future<?> offer(GossipClient client, PgConnectOptions database) {
-    return client.singleton("reminders", () -> new Reminders(database));
-  }
-
   @Override
   public Future<?> start() {
     pool = PgBuilder.pool().connectingTo(database).using(vertx).build();
     orders = GossipClient.create(vertx).keyed("orders");
-    vertx.setPeriodic(1_000, due -> pool.query(TAKE).execute().onSuccess(this::sendAll));
-    return Future.succeededFuture();
+    return Gossip.start(vertx)
+        .compose(gossip -> gossip.schedule("reminders", Duration.ofSeconds(1), (_, _) -> take()));
   }
 
-  private void sendAll(Iterable<Row> rows) {
-    for (Row row : rows) {
-      orders
-          .request(row.getString("key"), row.getString("body"))
-          .compose(
-              done ->
-                  pool.preparedQuery("DELETE FROM reminders WHERE id = $1")
-                      .execute(Tuple.of(row.getLong("id"))));
-    }
+  private Future<?> take() {
+    return pool.query(TAKE).execute().onSuccess(rows -> rows.forEach(this::send));
+  }
+
+  private void send(Row row) {
+    orders
+        .request(row.getString("key"), row.getString("body"))
+        .compose(
+            done ->
+                pool.preparedQuery("DELETE FROM reminders WHERE id = $1")
+                    .execute(Tuple.of(row.getLong("id"))));
   }
 }
-// end::singleton[]
+// end::job[]

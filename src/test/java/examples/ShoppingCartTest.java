@@ -106,7 +106,7 @@ public class ShoppingCartTest {
       KeyedInstance order = request -> Future.succeededFuture(received.add(request.key()));
       members.run(
           (member, client) -> client.keyed("orders").serve(key -> Future.succeededFuture(order)));
-      members.run((member, client) -> Reminders.offer(client, POSTGRES.database()).mapEmpty());
+      members.deploy(() -> new Reminders(POSTGRES.database()));
       await(sql("INSERT INTO reminders (key, body, due) VALUES ('o1', 'expire', now())"));
       until(0, () -> sql("SELECT * FROM reminders"));
       assertEquals(List.of("o1"), received);
@@ -188,7 +188,7 @@ public class ShoppingCartTest {
         sql(
             "INSERT INTO reminders (key, body, due)"
                 + " VALUES ('o1', 'expire', now()), ('o2', 'expire', now() + interval '1 day')"));
-    await(Reminders.offer(client, POSTGRES.database()));
+    await(vertx.deployVerticle(new Reminders(POSTGRES.database())));
     until(1, () -> Future.succeededFuture(received.size()));
 
     // The minute until the next attempt passes.
