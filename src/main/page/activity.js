@@ -9,7 +9,7 @@ const STABLE_PAUSE_MILLIS = 5000;
 const MOVING_MILLIS = 10_000; // after a membership change
 
 /** @param {Api.Services} services */
-export const reportsOf = ({ singletons, keyed }) => [...singletons.items, ...keyed.items].flatMap(({ reports = [] }) => reports);
+export const reportsOf = ({ singletons, jobs, keyed }) => [...singletons.items, ...jobs?.items ?? [], ...keyed.items].flatMap(({ reports = [] }) => reports);
 
 /**
  * Whether keys and singletons may be changing their member.

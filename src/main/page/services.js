@@ -1,9 +1,10 @@
-// The Services page: how each keyed service performs on each server, and where singleton verticles run.
+// The Services page: how each keyed service performs on each server, and where singleton verticles and scheduled jobs run.
 import { h, onMounted } from "./lib/vue.js";
 import { polledServices, reportsOf } from "./activity.js";
 import { count, Figure, number, percent } from "./figures.js";
 import { filter, hrefOfPage, turn } from "./filter.js";
 import { withCommands } from "./health.js";
+import { Jobs } from "./jobs.js";
 import { BusiestKeys, KeyLookup } from "./keys.js";
 import { About, MemberLink, Names } from "./links.js";
 import { NotKept } from "./machine.js";
@@ -145,10 +146,10 @@ const AllServices = () => h("a", { class: "back", href: hrefOfPage("services"), 
 
 /** @param {Api.Services} services */
 function Listing(services) {
-  const { keyed, singletons } = services;
-  if (!keyed.total && !singletons.total) {
-    return h("p", { class: "empty" }, ["No reachable member runs a ", h("a", { href: "docs/keyed.html" }, "keyed service"), " or a ",
-      h("a", { href: "docs/singletons.html" }, "singleton verticle"), "."]);
+  const { keyed, singletons, jobs } = services;
+  if (!keyed.total && !singletons.total && !jobs) {
+    return h("p", { class: "empty" }, ["No reachable member runs a ", h("a", { href: "docs/keyed.html" }, "keyed service"), ", a ",
+      h("a", { href: "docs/singletons.html" }, "singleton verticle"), " or a ", h("a", { href: "docs/singletons.html#jobs" }, "scheduled job"), "."]);
   }
   const chosen = keyed.items.filter(({ name }) => name === filter.service);
   const detailed = chosen.length ? chosen : keyed.total <= IN_DETAIL ? keyed.items : [];
@@ -156,6 +157,7 @@ function Listing(services) {
     chosen.length ? AllServices() : filter.service ? Notice("info", "Service not found", "No reachable member serves or calls ", h("bdi", visible(filter.service)), ".") : null,
     h("div", (chosen.length ? chosen[0].reports ?? [] : reportsOf(services)).map(Report)),
     singletons.total && !chosen.length ? Singletons(singletons) : null,
+    jobs && !chosen.length ? Jobs(jobs) : null,
     h("div", { class: "cluster-parts is-wide" }, detailed.length || !keyed.total ? detailed.map(Service) : Traffic(keyed)),
     keyed.total ? [
       Coverage(services),

@@ -4,12 +4,14 @@ import io.vertx.core.json.JsonObject;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/** The keyed services and singletons of one member in {@code gossip.stats}. */
+/** The keyed services, singletons and jobs of one member in {@code gossip.stats}. */
 @NullMarked
 public final class ServiceStats {
   private ServiceStats() {}
 
-  /** Adds the fields {@code keyed} and {@code singletons}, unless they would be empty. */
+  /**
+   * Adds the fields {@code keyed}, {@code singletons} and {@code jobs}, unless they would be empty.
+   */
   public static JsonObject addTo(JsonObject stats, LocalMember member) {
     for (KeyedStats service : KeyedStats.of(member)) {
       addTo(stats, service);
@@ -20,7 +22,8 @@ public final class ServiceStats {
               (name, each) ->
                   field(stats, "singletons").put(name, each.deploymentID().isPresent()));
     }
-    return stats;
+    JsonObject jobs = LocalJobs.toJson(member);
+    return jobs.isEmpty() ? stats : stats.put("jobs", jobs);
   }
 
   /** Adds one service to the field {@code keyed}. */

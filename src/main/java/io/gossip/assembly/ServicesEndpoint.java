@@ -23,8 +23,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Answers other members' questions about the keyed services and singletons of this one. It sends
- * nothing unless it is asked. Times travel as ages, because clocks differ. Thread-safe.
+ * Answers other members' questions about the keyed services, singletons and jobs of this one. It
+ * sends nothing unless it is asked. Times travel as ages, because clocks differ, except those of
+ * jobs, which follow the time of day. Thread-safe.
  */
 @NullMarked
 public final class ServicesEndpoint implements MemberCalls.Endpoint {
@@ -117,7 +118,8 @@ public final class ServicesEndpoint implements MemberCalls.Endpoint {
               JsonObject candidates = new JsonObject();
               all(each -> each.candidates)
                   .forEach((name, each) -> candidates.put(name, singleton(name, each)));
-              return JsonObject.of("keyed", services, "singletons", candidates);
+              return JsonObject.of(
+                  "keyed", services, "singletons", candidates, "jobs", LocalJobs.toJson(local));
             });
   }
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "services",
     description =
-        "Show the keyed services and singletons. Lists where each runs, with its request rate,"
+        "Show the keyed services, singletons and jobs. Lists where each runs, with its request rate,"
             + " errors, latency and last error.",
     mixinStandardHelpOptions = true)
 final class ServicesCommand implements Callable<Integer> {
@@ -29,7 +29,7 @@ final class ServicesCommand implements Callable<Integer> {
       index = "0",
       arity = "0..1",
       paramLabel = "NAME",
-      description = "Show only this keyed service or singleton, with each of its servers.")
+      description = "Show only this keyed service, singleton or job, with each of its servers.")
   private @Nullable String name;
 
   @Option(

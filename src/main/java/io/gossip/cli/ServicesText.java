@@ -26,14 +26,14 @@ final class ServicesText {
   /** Removes all other services and singletons from the list. */
   static void keepOnly(JsonObject json, String name) throws CommandFailed {
     int found = 0;
-    for (String list : List.of("keyed", "singletons")) {
+    for (String list : List.of("keyed", "singletons", "jobs")) {
       List<JsonObject> kept =
           items(json, list).stream().filter(each -> each.getString("name").equals(name)).toList();
       json.put(list, JsonObject.of("total", kept.size(), "items", new JsonArray(kept)));
       found += kept.size();
     }
     if (found == 0) {
-      throw new CommandFailed("no keyed service or singleton named " + Printable.of(name));
+      throw new CommandFailed("no keyed service, singleton or job named " + Printable.of(name));
     }
   }
 
@@ -54,11 +54,15 @@ final class ServicesText {
               ServicesText::serverRow));
     }
     parts.add(table(singletons, "SINGLETON,MEMBER,SINCE,LAST MOVE", ServicesText::singletonRow));
+    List<JsonObject> jobs = items(json, "jobs");
+    parts.add(table(jobs, "JOB,MEMBER,LAST RUN,RESULT,NEXT RUN", ServicesText::jobRow));
     List<String> notes = new ArrayList<>();
     keyed.forEach(each -> addErrors(notes, each));
     singletons.forEach(each -> addErrors(notes, each));
+    jobs.forEach(each -> addErrors(notes, each));
     addOmitted(notes, json, "keyed", "keyed services");
     addOmitted(notes, json, "singletons", "singletons");
+    addOmitted(notes, json, "jobs", "jobs");
     JsonObject activity = json.getJsonObject("activity");
     if (activity != null && activity.getLong("answered") < activity.getLong("members")) {
       notes.add(
@@ -127,6 +131,17 @@ final class ServicesText {
         instances.isEmpty() ? "not running" : members,
         instances.size() == 1 ? time(instances.get(0).getLong("since")) : NONE,
         singleton.getJsonObject("lastMove", new JsonObject()).getString("text", NONE));
+  }
+
+  private static List<String> jobRow(JsonObject job) {
+    JsonObject runs = job.getJsonObject("runs", new JsonObject());
+    JsonObject last = runs.getJsonObject("last", new JsonObject());
+    return List.of(
+        job.getString("name"),
+        job.getString("member", NONE),
+        time(last.getLong("start")),
+        last.isEmpty() ? NONE : last.containsKey("error") ? "failed" : "succeeded",
+        time(runs.getLong("next")));
   }
 
   private static void addErrors(List<String> notes, JsonObject service) {

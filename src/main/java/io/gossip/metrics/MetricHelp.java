@@ -149,6 +149,8 @@ final class MetricHelp {
     say("keyed.timer.delay.seconds", "How long the most overdue timer has waited for others");
     say("keyed.disagreeing.members", "Other servers with a different value of exclusive");
     say("singleton.running", "Whether this candidate runs the singleton (1) or not (0)");
+    say("job.last.run.timestamp.seconds", "Start of the scheduled job's last run that has ended");
+    say("job.next.run.timestamp.seconds", "Due time of the scheduled job's next run");
   }
 
   private static void say(String name, String text) {

@@ -8,7 +8,10 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
-/** The metrics of keyed services and singletons, whose labels are names chosen by applications. */
+/**
+ * The metrics of keyed services, singletons and jobs, whose labels are names chosen by
+ * applications.
+ */
 @NullMarked
 final class ServiceMetrics {
   /** Further names share the label {@link #OTHER}, under which their values are added up. */
@@ -37,6 +40,12 @@ final class ServiceMetrics {
                 new Metric("gossip.singleton.running", Map.of("singleton", label)),
                 false,
                 singletons.getBoolean(name) ? 1 : 0));
+    JsonObject jobs = stats.getJsonObject("jobs", new JsonObject());
+    // Times cannot be added up, so further jobs are left out.
+    jobs.fieldNames().stream()
+        .sorted()
+        .limit(MAX_LABELLED_NAMES)
+        .forEach(name -> metrics.addJob(name, jobs.getJsonObject(name)));
     return List.copyOf(metrics.values.values());
   }
 
@@ -51,6 +60,20 @@ final class ServiceMetrics {
     for (String key : numbers.fieldNames()) {
       Metric metric = new Metric("gossip.keyed." + key, Map.of("service", service));
       add(metric, counter, numbers.getDouble(key));
+    }
+  }
+
+  /** The label is not {@code job}, which Prometheus sets itself. */
+  private void addJob(String name, JsonObject runs) {
+    Map<String, String> labels = Map.of("name", name);
+    JsonObject last = runs.getJsonObject("last");
+    if (last != null) {
+      double seconds = last.getLong("start") / 1_000.0;
+      add(new Metric("gossip.job.last.run.timestamp.seconds", labels), false, seconds);
+    }
+    if (runs.containsKey("next")) {
+      double seconds = runs.getLong("next") / 1_000.0;
+      add(new Metric("gossip.job.next.run.timestamp.seconds", labels), false, seconds);
     }
   }
 

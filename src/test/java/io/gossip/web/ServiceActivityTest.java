@@ -200,7 +200,7 @@ class ServiceActivityTest {
     text = command(site, "carts", "--key=carol");
     assertTrue(text.matches("(?s)owner +" + loadedOn.get("carol") + "\\Ractive +yes.*"), text);
     assertTrue(command(site, "--member=b").matches("(?s).*carts +serving +50%.*"));
-    assertTrue(command(site, "carts2").contains("no keyed service or singleton named carts2"));
+    assertTrue(command(site, "carts2").contains("no keyed service, singleton or job named carts2"));
   }
 
   @Test

@@ -2,11 +2,13 @@ package io.gossip.web;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static io.gossip.Futures.await;
+import static io.gossip.Futures.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.app.Gossip;
 import io.gossip.assembly.LocalMember;
 import io.gossip.assembly.Monitoring;
 import io.gossip.bus.Schemas;
@@ -20,12 +22,16 @@ import io.gossip.client.KeyedInstance;
 import io.gossip.client.KeyedService;
 import io.gossip.client.NotExclusive;
 import io.gossip.client.SingletonDeployment;
+import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -117,6 +123,53 @@ class ServicesPageIT extends InTheBrowser {
       dashboard.isAccessibleInEveryLayout();
       dashboard.shots("overview-singleton-down");
     }
+  }
+
+  @Test
+  void showsTheLastAndNextRunOfEachJob() throws Exception {
+    GossipClusterOptions options = new GossipClusterOptions().setSharedData("memory");
+    options.setExpectNodes(1).setGossip(LoopbackPeers.options("shop-1").setAddress("shop-1"));
+    Gossip gossip = within(60, Gossip.start(peers.vertx(), options));
+    Instant later = Instant.parse("2100-06-15T12:00:00Z");
+    Promise<Void> imported = Promise.promise();
+    await(gossip.schedule("census", _ -> later, (_, _) -> Future.succeededFuture()));
+    await(gossip.schedule("import", Duration.ofSeconds(1), (_, _) -> imported.future()));
+    await(
+        gossip.schedule(
+            MARKUP,
+            Duration.ofSeconds(2),
+            (_, _) -> Future.failedFuture(new IOException("disk full"))));
+    Site site = Site.on(peers.vertx(), "shop-1");
+    try (Dashboard dashboard = new Dashboard(chromium, site).at("?page=services")) {
+      assertThat(dashboard.find(".is-jobs tbody tr", "import"))
+          .hasText(Pattern.compile("^importRunningshop-1[\\d:]+ Started on shop-1[\\d:]+$"));
+      assertThat(dashboard.find(".is-jobs tbody tr", "census"))
+          .hasText(Pattern.compile("^censusWaitingshop-1–.*2100.*1$"));
+      imported.complete();
+      assertThat(dashboard.find(".is-jobs tbody tr", "import"))
+          .hasText(Pattern.compile(" Succeeded after .* on shop-1"));
+      assertThat(dashboard.find(".is-jobs tbody tr", "disk full"))
+          .hasText(Pattern.compile("^<img src=x>.u202eFailedshop-1.* Failed after .*: disk full"));
+      assertThat(dashboard.find(".cluster-page .notice")).containsText("has failed");
+      assertThat(dashboard.find(".is-singletons")).hasCount(0);
+      assertThat(dashboard.find("main img")).hasCount(0);
+      dashboard.isAccessibleInEveryLayout();
+      dashboard.shots("services-jobs");
+    }
+    Schemas.assertValid("services", site.get("/api/v1/services?activity=true").json());
+    Schemas.assertValid("stats", await(gossip.client().stats()));
+    String health = site.get("/api/v1/health").body();
+    assertTrue(health.contains("job-failed"), health);
+    String metrics = site.get("/metrics").body();
+    assertTrue(
+        metrics.contains(
+            "gossip_job_next_run_timestamp_seconds{name=\"census\"} "
+                + (double) later.getEpochSecond()),
+        metrics);
+    assertTrue(metrics.contains("gossip_job_last_run_timestamp_seconds{name=\"import\"}"), metrics);
+    String text = Console.run("services", "--web=" + site.verticle.url()).out();
+    assertTrue(text.matches("(?s).*census +shop-1 +- +- +" + later + ".*"), text);
+    assertTrue(text.matches("(?s).*import +shop-1 +\\S+Z +succeeded .*"), text);
   }
 
   @Test

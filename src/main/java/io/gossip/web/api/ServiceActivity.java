@@ -28,6 +28,7 @@ final class ServiceActivity {
   private final Map<String, Map<String, JsonObject>> keyed = new TreeMap<>();
 
   private final Map<String, Map<String, JsonObject>> singletons = new TreeMap<>();
+  private final Map<String, Map<String, JsonObject>> jobs = new TreeMap<>();
   private final Set<String> called = new TreeSet<>();
 
   ServiceActivity(MemberAnswers answers, long now) {
@@ -39,6 +40,7 @@ final class ServiceActivity {
             (member, answer) -> {
               index(keyed, member, answer.getJsonObject("keyed"));
               index(singletons, member, answer.getJsonObject("singletons"));
+              index(jobs, member, answer.getJsonObject("jobs", JsonObject.of())); // not in 0.8.0
             });
     keyed.forEach(
         (service, reports) -> {
@@ -69,6 +71,10 @@ final class ServiceActivity {
     JsonObject json = list.toJson(called);
     items(json, "keyed").forEach(each -> addKeyed(each, list.servers(each.getString("name"))));
     items(json, "singletons").forEach(this::addSingleton);
+    if (json.containsKey("jobs")) {
+      items(json, "jobs")
+          .forEach(job -> JobList.addRuns(job, jobs.getOrDefault(job.getString("name"), Map.of())));
+    }
     return json.put(
         "activity",
         new JsonObject()

@@ -23,11 +23,13 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The keyed services and singletons of the cluster ({@code schema/services.json}), derived from the
- * state keys and the problems that their members publish. Any peer can therefore list them.
+ * The keyed services, singletons and jobs of the cluster ({@code schema/services.json}), derived
+ * from the state keys and the problems that their members publish. Any peer can therefore list
+ * them.
  */
 @NullMarked
 final class ServiceList {
@@ -139,19 +141,29 @@ final class ServiceList {
   JsonObject toJson(Set<String> called) {
     Map<String, List<KeyedAnnouncement>> services = new TreeMap<>(keyed);
     called.forEach(name -> services.putIfAbsent(name, List.of()));
-    return new JsonObject()
-        .put("keyed", list(services, bySubject(problems, "keyed"), ServiceList::service))
-        .put(
-            "singletons",
-            list(singletons, bySubject(problems, "singleton"), ServiceList::singleton))
-        .put("drain", drain(self, keyed));
+    Map<String, List<Candidate>> verticles = new TreeMap<>(singletons);
+    Map<String, List<Candidate>> jobs = JobList.takeFrom(verticles);
+    Map<String, List<Problem>> ofVerticles = bySubject(problems, "singleton");
+    Map<String, List<Problem>> ofJobs = bySubject(problems, "job-");
+    JobList.takeFrom(ofVerticles)
+        .forEach((job, ofElection) -> ofElection.forEach(each -> add(ofJobs, job, each)));
+    JsonObject json =
+        new JsonObject()
+            .put("keyed", list(services, bySubject(problems, "keyed"), ServiceList::service))
+            .put("singletons", list(verticles, ofVerticles, ServiceList::singleton))
+            .put("drain", drain(self, keyed));
+    return jobs.isEmpty() && ofJobs.isEmpty()
+        ? json
+        : json.put("jobs", list(jobs, ofJobs, ServiceList::job));
   }
 
   /** The code tells a keyed service from a singleton or a request with the same name. */
   private static Map<String, List<Problem>> bySubject(List<Problem> problems, String codePrefix) {
     return problems.stream()
         .filter(problem -> problem.code().startsWith(codePrefix) && !problem.subject().isEmpty())
-        .collect(Collectors.groupingBy(Problem::subject, TreeMap::new, Collectors.toList()));
+        .collect(
+            Collectors.groupingBy(
+                Problem::subject, TreeMap::new, Collectors.toCollection(ArrayList::new)));
   }
 
   /**
@@ -237,6 +249,16 @@ final class ServiceList {
                         .put("state", each.marker.phase().text())
                         .put("exclusive", each.marker.exclusive())))
         .put("failed", limited(inPhase(candidates, Phase.FAILED), each -> each.entry.peer()));
+  }
+
+  private static JsonObject job(String name, List<Candidate> candidates) {
+    JsonObject json = JsonObject.of("name", name, "candidates", candidates.size());
+    // A stopping member still finishes its run.
+    Stream.of(Phase.RUNNING, Phase.STOPPING)
+        .flatMap(phase -> inPhase(candidates, phase).stream())
+        .findFirst()
+        .ifPresent(each -> json.put("member", each.entry.peer()));
+    return json;
   }
 
   private static List<Candidate> inPhase(List<Candidate> candidates, Phase... phases) {
