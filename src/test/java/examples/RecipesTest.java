@@ -5,7 +5,6 @@ import static examples.ThreeMembers.INSTANCES;
 import static io.gossip.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.LocalHttp;
 import io.gossip.Slow;
 import io.gossip.app.Gossip;
 import io.gossip.bus.QueryRequest;
@@ -18,7 +17,6 @@ import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -242,27 +241,19 @@ class RecipesTest {
   }
 
   @Test
-  void aRateLimitOfFiveAllowsFiveRequests() throws Exception {
+  void aShardedCacheRendersEachPageOnce() throws Exception {
     members.start();
-    List<Integer> ports =
+    List<String> rendered = new CopyOnWriteArrayList<>();
+    UnaryOperator<String> render = path -> rendered.add(path) ? "<h1>" + path : "";
+    List<ShardedCache> caches =
         members.run(
-            (vertx, client) -> {
-              RateLimiter limiter = new RateLimiter(client, 0, 5, Duration.ofHours(1));
-              return vertx.deployVerticle(limiter).map(id -> limiter.actualPort());
-            });
+            (vertx, client) -> Future.succeededFuture(new ShardedCache(vertx, client, render)));
 
-    for (String user : List.of("alice", "bob")) {
-      List<Integer> statuses = new ArrayList<>();
-      for (int port : ports) {
-        statuses.add(
-            await(
-                    LocalHttp.get(
-                        members.vertx(0), port, "/?user=" + user, request -> request.send()))
-                .statusCode());
-      }
-      assertThat(statuses.subList(0, 5)).containsOnly(200);
-      assertThat(statuses.subList(5, ALL_INSTANCES)).containsOnly(429);
+    for (ShardedCache cache : caches) {
+      assertThat(await(cache.page("/tea"))).isEqualTo("<h1>/tea");
+      assertThat(await(cache.page("/cups"))).isEqualTo("<h1>/cups");
     }
+    assertThat(rendered).containsExactly("/tea", "/cups");
   }
 
   @Test

@@ -71,8 +71,7 @@ class PagesIT {
               "operate.adoc", "gossip why", "its members failed in ways that WhyTest makes"));
 
   /** The commands that run until they are stopped, and the output that shows that they work. */
-  private static final Pattern LASTING =
-      Pattern.compile("gossip\\.jar (agent|demo)\\b|curl -sN|RateLimiter");
+  private static final Pattern LASTING = Pattern.compile("gossip\\.jar (agent|demo)\\b|curl -sN");
 
   private static final Pattern MARKDOWN = Pattern.compile("(?ms)^```sh\\n(.*?)^```");
   private static final Pattern ASCIIDOC =
@@ -117,7 +116,7 @@ class PagesIT {
     assertTrue(gossip.toFile().setExecutable(true));
     openNetwork();
     if (commands.stream().anyMatch(PagesIT::asksAnAgent)
-        && commands.stream().noneMatch(command -> command.matches(".*(jar agent|RateLimiter).*"))) {
+        && commands.stream().noneMatch(command -> command.matches(".*jar agent.*"))) {
       carryOut("java -jar target/gossip.jar agent --name a --db a.db --web 127.0.0.1:8080");
     }
     for (String command : commands) {
@@ -233,9 +232,6 @@ class PagesIT {
   private static String sign(String command) {
     if (command.startsWith("curl")) {
       return "event:";
-    }
-    if (command.contains("RateLimiter")) {
-      return "Listening on port";
     }
     if (command.contains("jar demo")) {
       return "http://";
