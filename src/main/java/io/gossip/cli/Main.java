@@ -77,6 +77,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Main implements Runnable {
   private static final int FAILED = 1;
   private static final int WRONG_USAGE = 2;
+  private static final List<String> ABOUT = List.of("-h", "--help", "-V", "--version");
 
   @Spec private CommandSpec spec;
 
@@ -151,11 +152,28 @@ public final class Main implements Runnable {
    *     longer than most commands do
    */
   static CommandLine commandLine(String... args) {
+    if (args.length == 1 && ABOUT.contains(args[0])) {
+      return configured(CommandGroups.applyTo(outline()));
+    }
     Class<?> named = args.length == 0 ? null : command(args[0]);
     return configured(
         named == null
             ? CommandGroups.applyTo(new CommandLine(new Main()))
             : new CommandLine(new Named()).addSubcommand(args[0], named));
+  }
+
+  /** The top command with only the names and descriptions of the others, which its help lists. */
+  private static CommandLine outline() {
+    Command gossip = Main.class.getAnnotation(Command.class);
+    CommandLine line = new CommandLine(new Named());
+    line.getCommandSpec().usageMessage().description(gossip.description());
+    for (Class<?> type : gossip.subcommands()) {
+      Command command = type.getAnnotation(Command.class);
+      CommandSpec listed = CommandSpec.create().name(command.name()).aliases(command.aliases());
+      listed.usageMessage().description(command.description());
+      line.addSubcommand(listed);
+    }
+    return line;
   }
 
   /** Sets the format of help and errors, and the defaults from the environment. */

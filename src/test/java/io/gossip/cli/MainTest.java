@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.cli.agent.EnvironmentDefaults;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -82,6 +84,22 @@ class MainTest {
           assertEquals(name, said);
           assertEquals(Set.of(name), Main.commandLine(name, "--help").getSubcommands().keySet());
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--help", "-h", "--version", "-V"})
+  void helpAndVersionMakeNoCommandAndPrintTheSame(String option) {
+    CommandLine line = Main.commandLine(option);
+    assertTrue(
+        line.getSubcommands().values().stream()
+            .allMatch(each -> each.getCommandSpec().options().isEmpty()));
+    assertEquals(output(Main.commandLine(), option), output(line, option));
+  }
+
+  private static String output(CommandLine line, String option) {
+    StringWriter text = new StringWriter();
+    assertEquals(0, line.setOut(new PrintWriter(text)).execute(option));
+    return text.toString();
   }
 
   @Test
