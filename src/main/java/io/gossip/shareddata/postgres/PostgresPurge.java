@@ -6,7 +6,10 @@ import io.vertx.sqlclient.Tuple;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Periodically deletes expired map entries and, if enabled, the rows of free locks. */
+/**
+ * Periodically deletes expired map entries, counters at zero and, if enabled, the rows of free
+ * locks.
+ */
 public final class PostgresPurge {
   private static final Logger LOG =
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
@@ -21,6 +24,18 @@ public final class PostgresPurge {
       WITH deleted AS (
         DELETE FROM gossip_map WHERE ctid = ANY (ARRAY(
           SELECT ctid FROM gossip_map WHERE ends <= now() LIMIT $1 FOR UPDATE SKIP LOCKED))
+        RETURNING 1)
+      SELECT count(*) FROM deleted""";
+
+  /**
+   * A missing row reads as 0, so no call can tell the difference. This scans the table, because an
+   * index on the value would slow down every increment.
+   */
+  private static final String COUNTERS =
+      """
+      WITH deleted AS (
+        DELETE FROM gossip_counter WHERE ctid = ANY (ARRAY(
+          SELECT ctid FROM gossip_counter WHERE value = 0 LIMIT $1 FOR UPDATE SKIP LOCKED))
         RETURNING 1)
       SELECT count(*) FROM deleted""";
 
@@ -60,12 +75,12 @@ public final class PostgresPurge {
   }
 
   public Future<Void> run() {
-    Future<Void> purged = Future.future(done -> delete("", ENTRIES, Tuple.of(BATCH), done));
+    Future<Void> purged = delete(ENTRIES).compose(entries -> delete(COUNTERS));
     if (locks) {
       Tuple values = Tuple.of(BATCH, PostgresLocks.FENCE_FLOOR);
       purged =
           purged.compose(
-              entries -> Future.future(done -> delete(EXCLUDE_ACQUISITIONS, LOCKS, values, done)));
+              counters -> Future.future(done -> delete(EXCLUDE_ACQUISITIONS, LOCKS, values, done)));
     }
     return purged.onFailure(
         failure -> LOG.warn("Cannot purge expired rows from PostgreSQL: {}", failure.getMessage()));
@@ -74,6 +89,10 @@ public final class PostgresPurge {
   public void close() {
     closed = true;
     next.cancel();
+  }
+
+  private Future<Void> delete(String sql) {
+    return Future.future(done -> delete("", sql, Tuple.of(BATCH), done));
   }
 
   private void delete(String setup, String sql, Tuple values, Promise<Void> done) {

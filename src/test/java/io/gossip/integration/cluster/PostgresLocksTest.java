@@ -223,6 +223,37 @@ public class PostgresLocksTest {
   }
 
   @Test
+  public void purgesCountersAtZero() throws Exception {
+    PostgresAgreement agreement = new PostgresAgreement(nodes.pool(2));
+    Counter counter = within(40, nodes.start(agreement).sharedData().getCounter("c"));
+    within(40, counter.incrementAndGet().compose(one -> counter.decrementAndGet()));
+    nodes.sql(
+        """
+        INSERT INTO gossip_counter SELECT 'zero-' || i, 0 FROM generate_series(1, 2500) i;
+        INSERT INTO gossip_counter VALUES ('up', 1), ('down', -1)""");
+    within(40, agreement.purge());
+    assertEquals(2, nodes.number("SELECT count(*) FROM gossip_counter"));
+    assertEquals(0L, (long) within(40, counter.get()));
+    assertTrue(within(40, counter.compareAndSet(0, 5)));
+  }
+
+  @Test
+  public void aPurgeLosesNoUpdateOfACounterThatPassesZero() throws Exception {
+    PostgresAgreement agreement = new PostgresAgreement(nodes.pool(4));
+    Counter counter = within(40, nodes.start(agreement).sharedData().getCounter("c"));
+    for (int round = 0; round < 100; round++) {
+      Future<Void> purge = agreement.purge();
+      if (round % 2 == 0) {
+        assertEquals(1L, (long) within(40, counter.incrementAndGet()));
+      } else {
+        assertTrue(within(40, counter.compareAndSet(0, 1)));
+      }
+      within(40, purge);
+      assertEquals(0L, (long) within(40, counter.decrementAndGet()));
+    }
+  }
+
+  @Test
   public void tokensIncreaseWhenAnAcquisitionOverlapsAPurge() throws Exception {
     PostgresAgreement agreement = new PostgresAgreement(nodes.pool(2)).purgeLocks(true);
     SharedData purging = nodes.start(agreement).sharedData();
