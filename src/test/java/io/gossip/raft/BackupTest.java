@@ -86,7 +86,7 @@ public class BackupTest {
 
     Node node = restored.network.start("new", disk);
     assertEquals(2, restored.ask(node, INCREMENT).number());
-    assertEquals(List.of(), node.consensus.status().taken());
+    assertEquals(List.of(), node.consensus.status().taken(1));
     assertTrue(restored.await(node.consensus.lock("held", 1_000)).fence() > fence);
     restored.assertIntact(5);
   }

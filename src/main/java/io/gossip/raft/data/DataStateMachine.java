@@ -185,9 +185,24 @@ public final class DataStateMachine {
     return lives;
   }
 
-  /** The holder of each held lock. */
-  public List<Waiting> held() {
+  /** The holder of each held lock, in the order of the locks' names. */
+  public Stream<Waiting> held() {
     return locks.held();
+  }
+
+  /** The holder of the lock that follows this name, or of the first lock without a name. */
+  public @Nullable Waiting heldAfter(@Nullable String lock) {
+    return locks.heldAfter(lock);
+  }
+
+  /** The number of held locks. */
+  public int heldCount() {
+    return locks.size();
+  }
+
+  /** The nodes that hold a lock. */
+  public List<String> holders() {
+    return locks.holders();
   }
 
   /** The number of requests that wait for a held lock. */

@@ -42,7 +42,8 @@ public final class Inventory {
   }
 
   public Stream<Lock> locks() {
-    return state.held().stream()
+    return state
+        .held()
         .map(
             each ->
                 new Lock(

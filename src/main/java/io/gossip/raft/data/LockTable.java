@@ -8,8 +8,12 @@ import io.gossip.raft.model.Outcome;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queues of all held locks. The first request in a queue holds the lock. No operation on a lock
@@ -32,7 +36,12 @@ final class LockTable {
   }
 
   private Consumer<Waiting> granted;
-  private final Map<String, Map<RequestId, Waiting>> queues = new LinkedHashMap<>();
+
+  /** Sorted, so that a part of the locks can be listed without visiting the others. */
+  private final NavigableMap<String, Map<RequestId, Waiting>> queues = new TreeMap<>();
+
+  /** How many locks each node holds. */
+  private final Map<String, Integer> holders = new TreeMap<>();
 
   LockTable(Consumer<Waiting> granted) {
     this.granted = granted;
@@ -42,8 +51,21 @@ final class LockTable {
     granted = listener;
   }
 
-  List<Waiting> held() {
-    return queues.values().stream().map(LockTable::first).toList();
+  int size() {
+    return queues.size();
+  }
+
+  Stream<Waiting> held() {
+    return queues.values().stream().map(LockTable::first);
+  }
+
+  @Nullable Waiting heldAfter(@Nullable String lock) {
+    var next = lock == null ? queues.firstEntry() : queues.higherEntry(lock);
+    return next == null ? null : first(next.getValue());
+  }
+
+  List<String> holders() {
+    return List.copyOf(holders.keySet());
   }
 
   int waiting(String lock) {
@@ -60,10 +82,18 @@ final class LockTable {
     queues
         .computeIfAbsent(request.lock(), first -> new LinkedHashMap<>(2))
         .put(RequestId.of(request.owner()), request);
+    account(request, 1);
+  }
+
+  private void account(@Nullable Waiting request, int sign) {
+    if (request != null && request.fence() > 0) {
+      holders.merge(request.owner().node(), sign, (a, b) -> a + b == 0 ? null : a + b);
+    }
   }
 
   void clear() {
     queues.clear();
+    holders.clear();
   }
 
   Outcome holder(Operation read) {
@@ -92,16 +122,21 @@ final class LockTable {
     if (operation.kind() == Kind.GIVE_UP && holds) {
       return Outcome.of(true, holder.fence());
     }
-    queue.remove(request);
+    account(queue.remove(request), -1);
     grantNext(operation.name(), queue, token, now);
     return Outcome.of(holds);
   }
 
   /** Removes all requests of a node, and passes its locks on. */
   void removeNode(String node, long token, long now) {
-    for (Map.Entry<String, Map<RequestId, Waiting>> lock : List.copyOf(queues.entrySet())) {
-      lock.getValue().keySet().removeIf(request -> request.node.equals(node));
-      grantNext(lock.getKey(), lock.getValue(), token, now);
+    for (Map<RequestId, Waiting> queue : List.copyOf(queues.values())) {
+      String lock = first(queue).lock();
+      for (RequestId request : List.copyOf(queue.keySet())) {
+        if (request.node.equals(node)) {
+          account(queue.remove(request), -1);
+        }
+      }
+      grantNext(lock, queue, token, now);
     }
   }
 
@@ -110,7 +145,8 @@ final class LockTable {
       queues.remove(lock);
     } else if (first(queue).fence() == 0) {
       Waiting holder = new Waiting(lock, first(queue).owner(), token, now);
-      queue.put(RequestId.of(holder.owner()), holder);
+      account(queue.put(RequestId.of(holder.owner()), holder), -1);
+      account(holder, 1);
       granted.accept(holder);
     }
   }

@@ -2,6 +2,7 @@ package io.gossip.shareddata.replicated;
 
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.SharedDataConflict;
+import io.gossip.bus.internal.ClusterStatus;
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.raft.Consensus;
 import io.gossip.raft.ConsensusStatus;
@@ -31,10 +32,9 @@ final class RaftStats {
 
   private static void add(JsonObject stats, Consensus consensus, GroupView group, RaftHost host) {
     JsonArray locks = new JsonArray();
-    for (ConsensusStatus.Taken each : consensus.status().taken()) {
+    for (ConsensusStatus.Taken each : consensus.status().taken(ClusterStatus.MAX_ITEMS)) {
       locks.add(
-          new JsonObject()
-              .put("name", each.name())
+          ClusterStatus.named(each.name())
               .put("member", VertxNode.member(each.node()))
               .put("fence", each.fence())
               .put("since", each.since()));
@@ -70,7 +70,7 @@ final class RaftStats {
         .put("voting.recoveries", group.group().succession() - 1)
         .put("voting.durable", consensus.status().durable() ? 1 : 0)
         .put("voting.term", group.term())
-        .put("voting.locks", locks.size());
+        .put("voting.locks", consensus.status().takenCount());
     Inventory inventory = consensus.status().inventory();
     if (inventory != null) {
       stats

@@ -32,6 +32,8 @@ class DataStateMachineTest {
     Outcome outcome = state.apply(++index, operation);
     assertThat(replica.apply(index, operation)).isEqualTo(outcome);
     assertThat(snapshot(replica)).isEqualTo(snapshot(state));
+    assertThat(state.holders())
+        .hasSameElementsAs(state.held().map(lock -> lock.owner().node()).toList());
     return outcome;
   }
 
