@@ -20,10 +20,12 @@ import io.gossip.raft.model.Operation.Kind;
 import io.gossip.raft.model.Outcome;
 import io.gossip.raft.model.Settings;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -170,14 +172,14 @@ class OverloadTest {
 
   @Test
   void fullMapsRefuseOnlyGrowth() {
-    limit(new Limits(MB, 12_500, 100, MB));
+    limit(new Limits(MB, 13_500, 100, MB));
     Node node = cluster.settled(3, 10).get(1);
     assertTrue(
         cluster.failure(node.consensus.ask(put("new", 1_000), 10_000)).contains("maxDataBytes"));
     assertFalse(cluster.ask(node, onKey(Kind.GET, "new")).done());
     cluster.ask(node, put("k0", 1_000));
     cluster.ask(node, INCREMENT);
-    cluster.await(node.consensus.lock("l", 1_000));
+    cluster.await(node.consensus.unlock(cluster.await(node.consensus.lock("l", 1_000))));
     cluster.ask(node, onKey(Kind.REMOVE, "k1"));
     assertTrue(cluster.ask(node, put("new", 1_000)).done());
   }
@@ -201,6 +203,54 @@ class OverloadTest {
     for (int i = 0; i < stored.size(); i++) {
       assertEquals(stored.get(i), cluster.ask(node, onKey(Kind.GET, "k" + i)).done());
     }
+  }
+
+  @Test
+  void refusalsOfCountersAndLocksAreExactDespiteRetriesAndALeaderChange() {
+    limit(new Limits(MB, 300_000, 1_000, 16 * MB));
+    List<Node> nodes = cluster.settled(3, 0);
+    Consensus caller = nodes.get(1).consensus;
+    String prefix = "x".repeat(10_000);
+    cluster.network.loss = 0.2;
+    List<CompletableFuture<String>> counts = new ArrayList<>();
+    List<CompletableFuture<String>> locks = new ArrayList<>();
+    for (int i = 0; i < 40; i++) {
+      counts.add(result(caller.ask(Operation.add(prefix + i, 100), 60_000), Outcome::number));
+      locks.add(result(caller.lock(prefix + i, 60_000), _ -> "held"));
+    }
+    cluster.await(counts.get(20));
+    cluster.network.kill(nodes.get(0));
+    List<String> counted = counts.stream().map(cluster::await).toList();
+    List<String> locked = locks.stream().map(cluster::await).toList();
+    cluster.network.loss = 0;
+
+    assertEquals(Set.of("100", "RejectedExecutionException"), Set.copyOf(counted));
+    assertEquals(Set.of("held", "RejectedExecutionException"), Set.copyOf(locked));
+    for (int i = 0; i < counted.size(); i++) {
+      assertEquals(
+          counted.get(i).equals("100") ? 100 : 0,
+          cluster.ask(nodes.get(1), Operation.of(Kind.COUNT, prefix + i)).number());
+    }
+    cluster.network.run(1_000);
+    assertEquals(Collections.frequency(locked, "held"), caller.status().takenCount());
+  }
+
+  private static <T> CompletableFuture<String> result(
+      CompletableFuture<T> call, Function<T, Object> shown) {
+    return call.handle(
+        (value, problem) ->
+            problem == null ? shown.apply(value).toString() : problem.getClass().getSimpleName());
+  }
+
+  @Test
+  void aNodeThatRemovesValuesAndFallsIdleLeavesTheirSpaceToOthers() {
+    limit(new Limits(MB, 1_100_000, 100, 16 * MB));
+    List<Node> nodes = cluster.settled(3, 0);
+    Node client = cluster.startClient();
+    cluster.ask(nodes.get(1), put("k", MB));
+    cluster.ask(client, onKey(Kind.REMOVE, "k"));
+    cluster.network.run(500);
+    assertTrue(cluster.ask(nodes.get(1), put("k", MB)).done());
   }
 
   @Test

@@ -181,7 +181,8 @@ class SharedDataHealthTest {
   @Test
   void mapsWarnBeforeTheyAreFullAndRecoverWhenEntriesAreRemoved() {
     Node node = cluster.settled(4, 0).get(3);
-    repeat(1, node, put("a", 900_000));
+    repeat(1, node, put("a", 500_000));
+    repeat(1, node, put("d", 330_000));
     assertEverywhere();
     repeat(1, node, put("b", 100_000));
     assertEverywhere("warning maps-nearly-full");
@@ -192,6 +193,24 @@ class SharedDataHealthTest {
 
     repeat(1, node, onKey(Kind.REMOVE, "a"));
     repeat(6, node, put("c", 100_000));
+    assertEverywhere();
+  }
+
+  @Test
+  void countersWarnBeforeTheyAreRefusedAndRecoverAtZero() {
+    Node node = cluster.settled(4, 0).get(3);
+    String prefix = "x".repeat(50_000);
+    for (int i = 0; i < 19; i++) {
+      cluster.ask(node, Operation.add(prefix + i, 1));
+    }
+    repeat(1, node, INCREMENT);
+    assertEverywhere("warning maps-nearly-full");
+    repeat(1, node, Operation.add(prefix + prefix, 1));
+    assertEverywhere("critical maps-full");
+
+    cluster.ask(node, Operation.add(prefix + 0, -1));
+    cluster.ask(node, Operation.setIf(prefix + 1, 1, 0));
+    repeat(6, node, INCREMENT);
     assertEverywhere();
   }
 

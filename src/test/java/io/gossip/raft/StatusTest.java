@@ -105,8 +105,8 @@ class StatusTest {
 
     for (Node node : List.of(leader, successor)) {
       Inventory inventory = node.consensus.status().inventory();
-      assertEquals(List.of(new MapSize("m", 1, 300)), inventory.maps().toList());
-      assertEquals(300, inventory.bytes());
+      assertEquals(List.of(new MapSize("m", 1, 530)), inventory.maps().toList());
+      assertEquals(530 + 180, inventory.bytes(), "with the counter");
     }
   }
 

@@ -102,20 +102,20 @@ final class DataAccidents {
     if (machine.up() && machine.process.ready()) {
       cluster.journal.note(machine.process + " fills the maps for " + millis + " ms");
       cluster.faults.begin(Kind.FULL_MAPS, List.of()).endIn(millis);
-      fill(machine.process, MAX_DATA_BYTES / 2, cluster.time.now() + millis);
+      fill(machine.process, 0, MAX_DATA_BYTES / 2, cluster.time.now() + millis);
     }
   }
 
   /** The entries expire, so the fault ends in every copy, whatever happens to the process. */
-  private void fill(AppProcess process, int bytes, long until) {
+  private void fill(AppProcess process, int key, int bytes, long until) {
     if (bytes > 0 && process.now() < until) {
       process
           .node
           .agreement
           .map("filler")
-          .compose(map -> map.put(bytes, new byte[bytes], until - process.now()))
+          .compose(map -> map.put(key, new byte[bytes], until - process.now()))
           .onSuccess(stored -> cluster.writers.succeeded(process))
-          .onComplete(storedOrRefused -> fill(process, bytes / 2, until));
+          .onComplete(put -> fill(process, key + 1, put.succeeded() ? bytes : bytes / 2, until));
     }
   }
 

@@ -452,8 +452,8 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * The total size of all maps, counting 200 bytes of overhead per entry; 0 for half of the maximum
-   * heap. Beyond the limit of the current leader, writes that add data fail.
+   * The heap that all maps, counters and locks may take, including their names and overhead; 0 for
+   * half of the maximum heap. Beyond the limit of the current leader, writes that add data fail.
    */
   public GossipClusterOptions setMaxDataBytes(long value) {
     maxDataBytes = notNegative("maxDataBytes", value);

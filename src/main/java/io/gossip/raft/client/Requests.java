@@ -1,5 +1,6 @@
 package io.gossip.raft.client;
 
+import io.gossip.raft.data.Answers;
 import io.gossip.raft.data.Capacity;
 import io.gossip.raft.data.DataStateMachine;
 import io.gossip.raft.model.Limits;
@@ -35,6 +36,8 @@ public final class Requests {
 
   /** How many of the oldest calls are retried without evidence of a loss. */
   private static final int PROBES = 4;
+
+  private static final int MAX_UNCONFIRMED_BYTES = 64 * 1024;
 
   /** Transmits requests. */
   interface Sender {
@@ -123,6 +126,10 @@ public final class Requests {
   private long sends;
   private boolean advancing;
 
+  // The outcomes of writes that replicas still keep, and the newest of these writes.
+  private long unconfirmedBytes;
+  private long lastUnconfirmed;
+
   Requests(String self, Limits limits) {
     this(self, limits, 0);
   }
@@ -152,16 +159,19 @@ public final class Requests {
 
   /** Queues a call. Time in the queue does not count towards the timeout while the queue moves. */
   CompletableFuture<Outcome> add(Operation operation, long now, long timeoutMillis) {
-    Call call = new Call(operation, ++last, life, now, timeoutMillis);
+    Call call = new Call(operation.refusable(), ++last, life, now, timeoutMillis);
     RuntimeException refusal = refusal(operation);
     if (refusal != null) {
       return CompletableFuture.failedFuture(refusal);
+    }
+    if (!operation.kind().reads() && oldest() > lastUnconfirmed) {
+      unconfirmedBytes = 0;
     }
     Lane lane = lane(operation);
     lane.waitingSince = Math.min(lane.waitingSince, now);
     open.put(call.number, call);
     lane.queue.add(call);
-    lane.bytes += operation.size();
+    lane.bytes += call.operation.size();
     return call.outcome;
   }
 
@@ -288,6 +298,7 @@ public final class Requests {
       return;
     }
     remove(call);
+    remember(call, outcome);
     if (askedIn == life && showsLife(call.operation, outcome)) {
       aliveAt = Math.max(aliveAt, call.sentAt);
     }
@@ -297,14 +308,40 @@ public final class Requests {
           new IllegalStateException(
               "This node was declared failed: its locks were released, and the outcome of the call is unknown"));
     } else if (Capacity.refused(call.operation, outcome)) {
-      call.outcome.completeExceptionally(
-          new RejectedExecutionException(
-              "Cannot write to map "
-                  + call.operation.name()
-                  + ": the maps have reached the leader's maxDataBytes. Remove entries or raise the limit"));
+      call.outcome.completeExceptionally(full(call.operation));
     } else {
       call.outcome.complete(outcome);
     }
+  }
+
+  /**
+   * Health shows this message to other members, and a counter or lock is often named after a user.
+   */
+  private static RuntimeException full(Operation operation) {
+    String what =
+        switch (operation.kind()) {
+          case ADD, SET_IF -> "create a counter";
+          case LOCK -> "request a lock";
+          default -> "write to map " + operation.name();
+        };
+    return new RejectedExecutionException(
+        "Cannot "
+            + what
+            + ": the shared data has reached the leader's maxDataBytes. Remove entries, set"
+            + " counters to 0, release locks, or raise the limit");
+  }
+
+  /** Replicas keep the outcome of a write until a later write shows that it has arrived. */
+  private void remember(Call call, Outcome outcome) {
+    if (!call.operation.kind().reads()) {
+      unconfirmedBytes += Answers.bytes(outcome);
+      lastUnconfirmed = Math.max(lastUnconfirmed, call.number);
+    }
+  }
+
+  /** Whether replicas keep large outcomes for this node, which any further write would free. */
+  public boolean owesConfirmation() {
+    return unconfirmedBytes >= MAX_UNCONFIRMED_BYTES && oldest() > lastUnconfirmed;
   }
 
   /** Whether the leader would have answered differently if the caller's life had ended. */

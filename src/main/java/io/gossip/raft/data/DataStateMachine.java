@@ -21,14 +21,12 @@ import io.gossip.raft.model.SnapshotRecord.LockRequest;
 import io.gossip.raft.model.SnapshotRecord.MapEntry;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,10 +61,10 @@ public final class DataStateMachine {
     static final Gone NEVER = new Gone(0, 0);
   }
 
-  /** The outcomes of a node's requests, kept so that a retry is not applied twice. */
+  /** The requests of one life of a node. */
   private static final class Asked {
     final long life;
-    final TreeMap<Long, Outcome> answers = new TreeMap<>();
+    final Answers answers = new Answers();
     long oldest;
     long newest;
 
@@ -84,10 +82,11 @@ public final class DataStateMachine {
   private long reachedIndex;
 
   private MapStore maps = new MapStore();
-  private final Map<String, Long> counters = new LinkedHashMap<>();
+  private Counters counters = new Counters();
   private final LockTable locks;
   private final Map<String, Asked> callers = new LinkedHashMap<>();
   private final Map<String, Gone> gone = Newest.added(MOST_GONE);
+  private long answerBytes;
   private long now;
 
   /**
@@ -214,26 +213,39 @@ public final class DataStateMachine {
     return maps.sizes();
   }
 
-  Map<String, Long> counters() {
-    return Collections.unmodifiableMap(counters);
+  Counters counters() {
+    return counters;
   }
 
-  /** The size of all map entries. */
+  /** The heap that maps, counters and locks take. */
   public long bytes() {
-    return maps.bytes();
+    return maps.bytes() + counters.bytes() + locks.bytes();
+  }
+
+  long lockBytes() {
+    return locks.bytes();
+  }
+
+  /** The heap that the outcomes of requests take until their callers have confirmed them. */
+  long answerBytes() {
+    return answerBytes;
+  }
+
+  /** The part of {@link #answerBytes} that a request of this caller confirms. */
+  long answerBytesConfirmedBy(Caller caller) {
+    Asked asked = callers.get(caller.node());
+    return asked == null ? 0 : asked.answers.bytesBefore(caller.oldest());
   }
 
   /** The number of map entries and counters. */
   public long size() {
-    return maps.sizes().mapToLong(Inventory.MapSize::entries).sum() + counters.size();
+    return maps.entries() + counters.size();
   }
 
   /** How many bytes a write that stores a value would add now. */
   long growth(Operation write) {
-    Bytes before = value(entry(write));
-    return applies(write, before)
-        ? MapStore.size(write.key(), write.value()) - MapStore.size(write.key(), before)
-        : 0;
+    Entry old = entry(write);
+    return applies(write, value(old)) ? maps.growth(write, old) : 0;
   }
 
   /** Lets an entry of an incoming snapshot share memory with an equal entry of this state. */
@@ -286,13 +298,12 @@ public final class DataStateMachine {
     }
     Asked asked = callers.get(caller.node());
     if (asked == null || asked.life < caller.life()) {
+      answerBytes -= asked == null ? 0 : asked.answers.bytes();
       asked = new Asked(caller.life());
       callers.put(caller.node(), asked);
     }
     asked.oldest = Math.max(asked.oldest, caller.oldest());
-    while (!asked.answers.isEmpty() && asked.answers.firstKey() < asked.oldest) {
-      asked.answers.pollFirstEntry();
-    }
+    answerBytes -= asked.answers.forgetBefore(asked.oldest);
     Outcome before = asked.answers.get(caller.number());
     if (before != null || caller.number() < asked.oldest) {
       return before == null ? Outcome.of(false) : before;
@@ -303,7 +314,7 @@ public final class DataStateMachine {
       lastWrite =
           new WriteHistory.Mark(origin, index, operation.time() == 0 ? now : operation.time());
     }
-    asked.answers.put(caller.number(), outcome);
+    answerBytes += asked.answers.add(caller.number(), outcome);
     return outcome;
   }
 
@@ -315,7 +326,7 @@ public final class DataStateMachine {
       case GET -> Outcome.of(value(map.get(operation.key())));
       case SIZE -> Outcome.of(true, map.size());
       case ENTRIES -> Listing.page(operation, map);
-      case COUNT -> Outcome.of(true, counters.getOrDefault(name, 0L));
+      case COUNT -> Outcome.of(true, counters.get(name));
       case HOLDER -> locks.holder(operation);
       default -> throw new IllegalArgumentException(operation.kind() + " is not a read operation");
     };
@@ -328,18 +339,8 @@ public final class DataStateMachine {
   private Outcome change(long index, Operation operation) {
     String name = operation.name();
     return switch (operation.kind()) {
-      case ADD -> {
-        long sum = counters.getOrDefault(name, 0L) + operation.increment();
-        counters.put(name, sum);
-        yield Outcome.of(true, sum);
-      }
-      case SET_IF -> {
-        boolean same = counters.getOrDefault(name, 0L) == operation.expectedCount();
-        if (same) {
-          counters.put(name, operation.newCount());
-        }
-        yield Outcome.of(same);
-      }
+      case ADD -> Outcome.of(true, counters.add(name, operation.increment()));
+      case SET_IF -> setIf(operation);
       case LOCK -> locks.lock(operation, fenceBase + index, now);
       case GIVE_UP, UNLOCK -> locks.unlock(operation, fenceBase + index, now);
       case CLEAR -> {
@@ -366,6 +367,18 @@ public final class DataStateMachine {
   private long expiry(Operation write) {
     long lives = write.ttlMillis();
     return lives <= 0 || lives > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + lives;
+  }
+
+  private Outcome setIf(Operation operation) {
+    if (Capacity.isRefusal(operation)) {
+      counters.add(Capacity.REFUSALS, 1);
+      return Outcome.REFUSED;
+    }
+    boolean same = counters.get(operation.name()) == operation.expectedCount();
+    if (same) {
+      counters.set(operation.name(), operation.newCount());
+    }
+    return Outcome.of(same);
   }
 
   private static boolean applies(Operation operation, @Nullable Bytes before) {
@@ -405,6 +418,7 @@ public final class DataStateMachine {
     boolean ends = asked != null && asked.life <= operation.endedLife();
     if (asked != null && ends) {
       callers.remove(node);
+      answerBytes -= asked.answers.bytes();
       gone.put(node, new Gone(asked.life, asked.newest));
       locks.removeNode(node, fenceBase + index, now);
     }
@@ -473,9 +487,10 @@ public final class DataStateMachine {
   public void load(Iterator<Operation> saved, long index) {
     loaded = WriteHistory.EMPTY;
     maps = new MapStore();
-    counters.clear();
+    counters = new Counters();
     locks.clear();
     callers.clear();
+    answerBytes = 0;
     gone.clear();
     now = 0;
     while (saved.hasNext()) {
@@ -511,7 +526,7 @@ public final class DataStateMachine {
       }
       case IS_COUNTER -> {
         Counter counter = Counter.decode(saved);
-        counters.put(counter.name(), counter.value());
+        counters.set(counter.name(), counter.value());
       }
       case IS_WAITING -> {
         LockRequest request = LockRequest.decode(saved);
@@ -528,7 +543,7 @@ public final class DataStateMachine {
         Answer answer = Answer.decode(saved);
         Asked asked = callers.get(answer.node());
         if (asked != null) {
-          asked.answers.put(answer.request(), answer.outcome());
+          answerBytes += asked.answers.add(answer.request(), answer.outcome());
         }
       }
       case IS_GONE -> {

@@ -8,7 +8,7 @@ import java.util.NavigableSet;
  * What a node tells others about its copy when Raft groups meet.
  *
  * @param size map entries and counters
- * @param bytes the size of the map entries
+ * @param bytes what counts towards {@code maxDataBytes}
  * @param lastWriteAt epoch milliseconds; 0 if there has been no write
  * @param highestToken no fencing token of the copy is higher
  */

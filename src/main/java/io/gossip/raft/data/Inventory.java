@@ -10,7 +10,7 @@ public final class Inventory {
   /** A map that has entries. Its bytes are those that count toward {@code maxDataBytes}. */
   public record MapSize(String name, int entries, long bytes) {}
 
-  /** A counter that has been written. */
+  /** A counter that is not zero. */
   public record Counter(String name, long value) {}
 
   /** A held lock and the number of requests that wait for it. */
@@ -30,15 +30,14 @@ public final class Inventory {
     return state.mapSizes();
   }
 
+  /** In the order of their names. */
   public Stream<Counter> counters() {
-    return state.counters().entrySet().stream()
-        .filter(each -> !each.getKey().equals(Capacity.REFUSALS))
-        .map(each -> new Counter(each.getKey(), each.getValue()));
+    return state.counters().list();
   }
 
   /** The number of writes that were refused because of {@code maxDataBytes}. */
   public long refusedWrites() {
-    return state.counters().getOrDefault(Capacity.REFUSALS, 0L);
+    return state.counters().get(Capacity.REFUSALS);
   }
 
   public Stream<Lock> locks() {

@@ -1,6 +1,7 @@
 package io.gossip.raft.data;
 
 import io.gossip.raft.data.DataStateMachine.Waiting;
+import io.gossip.raft.model.HeapSize;
 import io.gossip.raft.model.Operation;
 import io.gossip.raft.model.Operation.Caller;
 import io.gossip.raft.model.Operation.Kind;
@@ -20,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  * searches its queue, because serving all waiters would then take quadratic time on every replica.
  */
 final class LockTable {
+  /**
+   * A request in a queue of its own and in the latest snapshot. Its node may have a replica too, so
+   * this includes what that node keeps for the caller.
+   */
+  private static final int REQUEST_OVERHEAD = 1_000;
+
   private record RequestId(String node, long life, long number) {
     static RequestId of(Caller owner) {
       return new RequestId(owner.node(), owner.life(), owner.number());
@@ -43,6 +50,8 @@ final class LockTable {
   /** How many locks each node holds. */
   private final Map<String, Integer> holders = new TreeMap<>();
 
+  private long bytes;
+
   LockTable(Consumer<Waiting> granted) {
     this.granted = granted;
   }
@@ -53,6 +62,14 @@ final class LockTable {
 
   int size() {
     return queues.size();
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  static long bytes(String lock, Caller owner) {
+    return REQUEST_OVERHEAD + 2 * HeapSize.of(lock) + HeapSize.of(owner.node());
   }
 
   Stream<Waiting> held() {
@@ -86,7 +103,11 @@ final class LockTable {
   }
 
   private void account(@Nullable Waiting request, int sign) {
-    if (request != null && request.fence() > 0) {
+    if (request == null) {
+      return;
+    }
+    bytes += sign * bytes(request.lock(), request.owner());
+    if (request.fence() > 0) {
       holders.merge(request.owner().node(), sign, (a, b) -> a + b == 0 ? null : a + b);
     }
   }
@@ -94,6 +115,7 @@ final class LockTable {
   void clear() {
     queues.clear();
     holders.clear();
+    bytes = 0;
   }
 
   Outcome holder(Operation read) {

@@ -1,6 +1,8 @@
 package io.gossip.raft.data;
 
 import io.gossip.member.Bytes;
+import io.gossip.raft.model.HeapSize;
+import io.gossip.raft.model.Operation;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
@@ -14,8 +16,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The entries of all maps, with their expiry times and total size. */
 final class MapStore {
-  /** Approximate heap use of an entry apart from its key and value. */
-  private static final int ENTRY_OVERHEAD = 200;
+  /** The tree node, the entry, and its record in the latest snapshot. */
+  private static final int ENTRY_OVERHEAD = 140;
+
+  /** The tree node in {@link #expiring}. */
+  private static final int EXPIRY_OVERHEAD = 40;
+
+  /** A {@link NamedMap} with its tree, and its node in {@link #maps}. */
+  private static final int MAP_OVERHEAD = 150;
 
   /** Keys are sorted, so that a listing can continue from its last key on any replica. */
   private static final NavigableMap<Bytes, Entry> EMPTY =
@@ -42,13 +50,43 @@ final class MapStore {
               .thenComparing(Entry::map)
               .thenComparing(Entry::key, MapStore::compare));
   private long bytes;
+  private long entries;
 
   private static int compare(Bytes a, Bytes b) {
     return a.length() == b.length() ? Bytes.compare(a, b) : Integer.compare(a.length(), b.length());
   }
 
-  static long size(Bytes key, @Nullable Bytes value) {
-    return value == null ? 0 : (long) ENTRY_OVERHEAD + key.length() + value.length();
+  private static long size(Bytes key, Bytes value, boolean expires) {
+    return ENTRY_OVERHEAD + HeapSize.of(key) + HeapSize.of(value) + (expires ? EXPIRY_OVERHEAD : 0);
+  }
+
+  private static long size(Entry entry) {
+    return size(entry.key, entry.value, entry.expiresAt != Long.MAX_VALUE);
+  }
+
+  private static long size(String map) {
+    return MAP_OVERHEAD + HeapSize.of(map);
+  }
+
+  /** The most that a write can add: its entry, in a new map. */
+  static long maxGrowth(Operation write) {
+    return size(write.name()) + size(write.key(), write.value(), write.ttlMillis() > 0);
+  }
+
+  /**
+   * What a write adds in place of the old entry. Setting a TTL on an existing entry counts as
+   * nothing, because it is a way to free space.
+   */
+  long growth(Operation write, @Nullable Entry old) {
+    if (old != null) {
+      return HeapSize.of(write.value()) - HeapSize.of(old.value);
+    }
+    return maxGrowth(write) - (maps.containsKey(write.name()) ? size(write.name()) : 0);
+  }
+
+  /** The number of entries in all maps. */
+  long entries() {
+    return entries;
   }
 
   long bytes() {
@@ -72,6 +110,9 @@ final class MapStore {
 
   void put(String name, Bytes key, Bytes value, long expiresAt) {
     NamedMap map = maps.computeIfAbsent(name, NamedMap::new);
+    if (map.entries.isEmpty()) {
+      account(map, size(name));
+    }
     Entry entry =
         map.entries.compute(
             key,
@@ -80,7 +121,8 @@ final class MapStore {
               // The tree keeps the old key, and a second copy would not be counted.
               return new Entry(map.name, old == null ? key : old.key, value, expiresAt);
             });
-    account(map, size(key, value));
+    account(map, size(entry));
+    entries++;
     if (expiresAt != Long.MAX_VALUE) {
       expiring.add(entry);
     }
@@ -91,14 +133,15 @@ final class MapStore {
     if (map != null) {
       removed(map, map.entries.remove(key));
       if (map.entries.isEmpty()) {
-        maps.remove(name);
+        clear(name);
       }
     }
   }
 
   private void removed(NamedMap map, @Nullable Entry entry) {
     if (entry != null) {
-      account(map, -size(entry.key, entry.value));
+      account(map, -size(entry));
+      entries--;
       if (entry.expiresAt != Long.MAX_VALUE) {
         expiring.remove(entry);
       }
@@ -114,6 +157,7 @@ final class MapStore {
     NamedMap map = maps.remove(name);
     if (map != null) {
       map.entries.values().forEach(entry -> removed(map, entry));
+      account(map, -size(name));
     }
   }
 

@@ -64,14 +64,15 @@ final class Writes {
     }
     CompletableFuture<Outcome> written = new CompletableFuture<>();
     pending.put(identity, written);
-    pendingBytes += operation.size();
+    long bytes = operation.heapBytes();
+    pendingBytes += bytes;
     Runnable append =
         () ->
             then(
                 batches.write(operation),
                 (done, problem) -> {
                   pending.remove(identity);
-                  pendingBytes -= operation.size();
+                  pendingBytes -= bytes;
                   if (problem == null) {
                     written.complete(done);
                   } else {

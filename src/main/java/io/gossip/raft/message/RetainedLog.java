@@ -39,7 +39,7 @@ public final class RetainedLog {
     }
   }
 
-  private record Applied(long index, Payload payload, int bytes) {}
+  private record Applied(long index, Payload payload, long bytes) {}
 
   private final long intervalBytes;
 
@@ -57,7 +57,7 @@ public final class RetainedLog {
   }
 
   public void applied(long index, Payload payload) {
-    int bytes = ENTRY_OVERHEAD + payload.operation().size();
+    long bytes = ENTRY_OVERHEAD + payload.operation().heapBytes();
     tail.add(new Applied(index, payload, bytes));
     tailBytes += bytes;
     bytesSinceSnapshot += bytes;

@@ -4,7 +4,7 @@ package io.gossip.raft.model;
  * Bounds on the memory that shared data uses. The names are those of the cluster options.
  *
  * @param maxValueBytes size of one encoded key or value
- * @param maxDataBytes size of all map entries, including their overhead
+ * @param maxDataBytes heap that maps, counters and locks take
  * @param maxQueuedCalls unanswered calls of one node
  * @param maxQueuedBytes size of those calls
  */

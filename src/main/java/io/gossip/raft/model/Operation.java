@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class Operation {
   private static final Operation BLANK = of(Kind.PUT, "");
 
+  private static final Bytes REFUSABLE = Bytes.ofHex("01");
+
   // The names of the TIME entries that carry a number
   private static final String CLOCK = "clock";
   private static final String FENCE = "fence";
@@ -57,6 +59,10 @@ public final class Operation {
     /** Whether it may store a value in a map. */
     public boolean stores() {
       return this == PUT || this == PUT_IF_ABSENT || this == REPLACE || this == REPLACE_IF;
+    }
+
+    private boolean takesCounterOrLock() {
+      return this == ADD || this == SET_IF || this == LOCK;
     }
 
     public boolean concernsLock() {
@@ -199,6 +205,18 @@ public final class Operation {
 
   public Operation at(long now) {
     return new Operation(kind, caller, now, name, key, value, expected, first, second);
+  }
+
+  /**
+   * Marks a write to a counter or a {@code LOCK} whose caller recognizes a refusal. A node of 0.8.0
+   * ignores the mark, and sets none: it would take a refusal for a result.
+   */
+  public Operation refusable() {
+    return kind.takesCounterOrLock() ? expecting(REFUSABLE) : this;
+  }
+
+  public boolean isRefusable() {
+    return kind.stores() || (kind.takesCounterOrLock() && !expected.isEmpty());
   }
 
   // Maps
@@ -408,6 +426,11 @@ public final class Operation {
   /** The approximate size in bytes. */
   public int size() {
     return 64 + name.length() + key.length() + value.length() + expected.length();
+  }
+
+  /** Like {@link #size}, but in the heap, where large values take more. */
+  public long heapBytes() {
+    return 64 + HeapSize.of(name) + HeapSize.of(key) + HeapSize.of(value) + HeapSize.of(expected);
   }
 
   private List<Object> fields() {

@@ -22,6 +22,9 @@ public record Outcome(boolean done, long number, @Nullable Bytes value, List<Byt
   /** Like {@link #GONE}, but the request was certainly not applied and can be repeated. */
   public static final Outcome NOT_DONE = new Outcome(false, Long.MIN_VALUE + 1, null, List.of());
 
+  /** The request was replaced by its refusal, and had no effect. */
+  public static final Outcome REFUSED = new Outcome(false, Long.MIN_VALUE + 2, null, List.of());
+
   public static Outcome of(boolean done) {
     return new Outcome(done, 0, null, List.of());
   }

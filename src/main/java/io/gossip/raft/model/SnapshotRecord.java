@@ -50,7 +50,7 @@ public sealed interface SnapshotRecord {
     }
   }
 
-  /** A counter that has been written. */
+  /** A counter. Earlier releases also saved those at zero. */
   record Counter(String name, long value) implements SnapshotRecord {
     public static Counter decode(Operation saved) {
       return new Counter(saved.name(), saved.first());

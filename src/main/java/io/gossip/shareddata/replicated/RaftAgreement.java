@@ -5,6 +5,7 @@ import io.gossip.integration.cluster.FencedLock;
 import io.gossip.keyed.EarlyCalls;
 import io.gossip.member.Bytes;
 import io.gossip.raft.Consensus;
+import io.gossip.raft.data.Capacity;
 import io.gossip.raft.model.GroupView;
 import io.gossip.raft.model.Held;
 import io.gossip.raft.model.Later;
@@ -64,6 +65,10 @@ public final class RaftAgreement implements Agreement {
 
   @Override
   public Future<Counter> counter(String name) {
+    if (name.equals(Capacity.REFUSALS)) {
+      return Future.failedFuture(
+          new IllegalArgumentException("Counter name " + name + " is reserved for refused writes"));
+    }
     return succeeded(new RaftCounter(this, name));
   }
 

@@ -267,12 +267,12 @@ public final class SharedDataCheck {
             refusing ? DataProblems.MAPS_FULL : DataProblems.MAPS_NEARLY_FULL,
             refusing,
             List.of(),
-            "The maps use %s of %s (maxDataBytes)%s"
+            "Maps, counters and locks use %s of %s (maxDataBytes)%s"
                 .formatted(
                     size(copy.bytes()),
                     size(maxDataBytes),
                     refusing ? ", and writes that add data are refused" : ""),
-            "Remove entries, or raise maxDataBytes on all nodes. The Shared data page lists the largest maps."));
+            "Remove entries, set unused counters to 0, or raise maxDataBytes on all nodes. The Shared data page lists the largest maps."));
   }
 
   /** A snapshot needs room for another copy. A tenth of a large disk may be more than enough. */

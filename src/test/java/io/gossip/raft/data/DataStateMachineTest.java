@@ -32,6 +32,9 @@ class DataStateMachineTest {
     Outcome outcome = state.apply(++index, operation);
     assertThat(replica.apply(index, operation)).isEqualTo(outcome);
     assertThat(snapshot(replica)).isEqualTo(snapshot(state));
+    assertThat(state.bytes()).isEqualTo(replica.bytes());
+    assertThat(state.answerBytes()).isEqualTo(replica.answerBytes());
+    assertThat(state.size()).isEqualTo(replica.size());
     assertThat(state.holders())
         .hasSameElementsAs(state.held().map(lock -> lock.owner().node()).toList());
     return outcome;
@@ -117,20 +120,25 @@ class DataStateMachineTest {
 
   @Test
   void sizesFollowWritesRemovalsAndClearing() {
+    long map = 198;
+    long entry = 236;
+    long expiry = 40;
+    long counter = 180;
     call(on(Kind.PUT, "k", "1"));
     assertThat(call(on(Kind.PUT, "k", "123"))).isEqualTo(Outcome.of(true));
     call(on(Kind.PUT, "l", "1").withTtl(50));
     call(add(1));
     assertThat(state.look(on(Kind.SIZE, ""))).isEqualTo(Outcome.of(true, 2));
     assertThat(state.size()).isEqualTo(3);
-    assertThat(new Inventory(state).maps()).containsExactly(new Inventory.MapSize("name", 2, 406));
-    assertThat(state.growth(on(Kind.PUT, "k", "1"))).isEqualTo(-2);
+    assertThat(new Inventory(state).maps())
+        .containsExactly(new Inventory.MapSize("name", 2, map + 2 * entry + expiry));
+    assertThat(state.growth(on(Kind.PUT, "k", "123456789"))).isEqualTo(8);
     assertThat(state.growth(on(Kind.PUT_IF_ABSENT, "k", "12345"))).isZero();
 
     assertThat(call(on(Kind.REMOVE, "k"))).isEqualTo(previous(true, "123"));
-    assertThat(state.bytes()).isEqualTo(202);
+    assertThat(state.bytes()).isEqualTo(map + entry + expiry + counter);
     assertThat(call(on(Kind.CLEAR, "")).done()).isTrue();
-    assertThat(state.bytes()).isZero();
+    assertThat(state.bytes()).isEqualTo(counter);
     assertThat(state.nextEnd()).isEqualTo(Long.MAX_VALUE);
     assertThat(new Inventory(state).maps()).isEmpty();
   }
@@ -313,8 +321,9 @@ class DataStateMachineTest {
   @Test
   void aWriteBeyondTheCapacityIsReplacedByItsRefusal() {
     Operation put = on(Kind.PUT, "k", "v").from(caller("a", 1));
-    assertThat(Capacity.admit(put, state, 202)).isSameAs(put);
-    assertThat(Capacity.refused(put, apply(Capacity.admit(put, state, 201)))).isTrue();
+    long needed = state.growth(put);
+    assertThat(Capacity.admit(put, state, needed, 0)).isSameAs(put);
+    assertThat(Capacity.refused(put, apply(Capacity.admit(put, state, needed, 1)))).isTrue();
     assertThat(Capacity.refused(put, apply(put))).as("a late copy of the request").isTrue();
     assertThat(get("k")).isNull();
     assertThat(new Inventory(state).refusedWrites()).isEqualTo(1);
