@@ -1,5 +1,6 @@
 package io.gossip.shareddata;
 
+import static io.gossip.bus.internal.ClusterStatus.MAX_ITEMS;
 import static io.gossip.bus.internal.ClusterStatus.list;
 import static io.gossip.bus.internal.ClusterStatus.named;
 
@@ -14,6 +15,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What this node's replica adds to the {@code sharedData} field of {@code gossip.cluster}. */
 final class RaftStatus {
@@ -93,13 +96,35 @@ final class RaftStatus {
                 map -> named(map.name()).put("entries", map.entries()).put("bytes", map.bytes())))
         .put(
             "counters",
-            list(
+            listSorted(
                 inventory.counters(),
+                inventory.counterCount(),
                 Inventory.Counter::name,
                 filter,
                 // A string, because JavaScript rounds integers above 2^53.
                 counter -> named(counter.name()).put("value", Long.toString(counter.value()))))
-        .put("locks", list(inventory.locks(), Inventory.Lock::name, filter, RaftStatus::lock));
+        .put(
+            "locks",
+            listSorted(
+                inventory.locks(),
+                inventory.lockCount(),
+                Inventory.Lock::name,
+                filter,
+                RaftStatus::lock));
+  }
+
+  /** Without a filter, it visits only the items that it lists. */
+  private static <T> JsonObject listSorted(
+      Stream<T> byName,
+      int total,
+      Function<T, String> name,
+      String filter,
+      Function<T, JsonObject> toJson) {
+    return filter.isEmpty()
+        ? list(byName.limit(MAX_ITEMS), name, filter, toJson)
+            .put("total", total)
+            .put("matching", total)
+        : list(byName, name, filter, toJson);
   }
 
   private static JsonObject lock(Inventory.Lock lock) {

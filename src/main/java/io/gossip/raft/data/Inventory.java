@@ -35,11 +35,20 @@ public final class Inventory {
     return state.counters().list();
   }
 
+  public int counterCount() {
+    return state.counters().size();
+  }
+
   /** The number of writes that were refused because of {@code maxDataBytes}. */
   public long refusedWrites() {
     return state.counters().get(Capacity.REFUSALS);
   }
 
+  public int lockCount() {
+    return state.heldCount();
+  }
+
+  /** In the order of their names. */
   public Stream<Lock> locks() {
     return state
         .held()
