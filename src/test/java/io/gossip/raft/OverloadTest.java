@@ -6,6 +6,7 @@ import static io.gossip.raft.SimulatedCluster.put;
 import static io.gossip.raft.model.Later.ignore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -157,7 +159,7 @@ class OverloadTest {
   @ParameterizedTest
   @CsvSource({"0,1001,maxValueBytes", "10,1,maxQueuedCalls", "5,1000,maxQueuedBytes"})
   void localLimitsRefuseAtOnce(int accepted, int bytes, String option) {
-    limit(new Limits(1_000, MB, 10, 5_000));
+    limit(new Limits(1_000, MB, 10, 8_500));
     Node node = cluster.settled(3, 0).get(1);
     var calls =
         IntStream.rangeClosed(0, accepted)
@@ -251,6 +253,23 @@ class OverloadTest {
     cluster.ask(client, onKey(Kind.REMOVE, "k"));
     cluster.network.run(500);
     assertTrue(cluster.ask(nodes.get(1), put("k", MB)).done());
+  }
+
+  @Test
+  void lockRequestsWithoutAQuorumStayWithinMaxQueuedBytesAndLeaveNothingBehind() {
+    limit(new Limits(MB, 16 * MB, 50_000, 4 * MB));
+    Node node = cluster.settled(3, 0).get(1);
+    cluster.network.cut(List.of(node));
+    long before = Footprint.of(node.consensus);
+    var calls =
+        IntStream.range(0, 10_000).mapToObj(i -> node.consensus.lock("l" + i, 2_000)).toList();
+    assertTrue(Footprint.of(node.consensus) - before < 4 * MB);
+    assertTrue(cluster.failure(calls.getLast()).contains("maxQueuedBytes"));
+
+    cluster.network.run(6_000);
+    assertTrue(calls.stream().allMatch(CompletableFuture::isDone));
+    assertInstanceOf(TimeoutException.class, calls.get(1_000).exceptionNow());
+    assertTrue(Footprint.of(node.consensus) - before < 100_000);
   }
 
   @Test

@@ -478,8 +478,9 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * The total size of the calls of this node that await a response; 0 for a quarter of the maximum
-   * heap. Once it is reached, further calls fail at once.
+   * The heap that the calls of this node may take while they await a response; 0 for a quarter of
+   * the maximum heap. Once it is reached, further calls fail at once. Lock requests are counted
+   * separately.
    */
   public GossipClusterOptions setMaxQueuedBytes(long value) {
     maxQueuedBytes = notNegative("maxQueuedBytes", value);

@@ -166,6 +166,10 @@ public final class LockClient {
           if (requested.containsKey(number)) {
             if (problem == null) {
               entered(waiter, outcome);
+            } else if (problem instanceof Requests.NotSent notSent) {
+              // A withdrawal would wait in memory for as long as the quorum is missing.
+              requested.remove(number);
+              fail(waiter, notSent.failure);
             } else {
               fail(waiter, problem);
             }

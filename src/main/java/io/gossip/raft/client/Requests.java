@@ -39,6 +39,25 @@ public final class Requests {
 
   private static final int MAX_UNCONFIRMED_BYTES = 64 * 1024;
 
+  // The measured heap of an open call apart from its operation, mostly futures and their listeners.
+  private static final int CALL_OVERHEAD = 600;
+  private static final int LOCK_OVERHEAD = 1_500;
+
+  /** A lock request that waits behind another of this node, whose operation and queue it shares. */
+  private static final int WAITER_BYTES = 900;
+
+  /** Wraps the failure of a {@code LOCK} request that never left this node. */
+  static final class NotSent extends Exception {
+    private static final long serialVersionUID = 1;
+
+    final Exception failure;
+
+    NotSent(Exception failure) {
+      super(failure.getMessage(), failure);
+      this.failure = failure;
+    }
+  }
+
   /** Transmits requests. */
   interface Sender {
     /** Returns false if the request cannot be sent now. */
@@ -171,19 +190,23 @@ public final class Requests {
     lane.waitingSince = Math.min(lane.waitingSince, now);
     open.put(call.number, call);
     lane.queue.add(call);
-    lane.bytes += call.operation.size();
+    lane.bytes += heapBytes(call.operation);
     return call.outcome;
+  }
+
+  private static long heapBytes(Operation operation) {
+    return operation.heapBytes() + (operation.kind() == Kind.LOCK ? LOCK_OVERHEAD : CALL_OVERHEAD);
   }
 
   /** Counts a call that waits outside this queue towards its limits. */
   void reserve(Operation operation) {
     lane(operation).reserved++;
-    lane(operation).bytes += operation.size();
+    lane(operation).bytes += WAITER_BYTES;
   }
 
   void unreserve(Operation operation) {
     lane(operation).reserved--;
-    lane(operation).bytes -= operation.size();
+    lane(operation).bytes -= WAITER_BYTES;
   }
 
   /** Why a new call would be refused now; {@code null} if it would not. */
@@ -367,7 +390,7 @@ public final class Requests {
     Lane lane = lane(call.operation);
     open.remove(call.number);
     lane.queue.remove(call);
-    lane.bytes -= call.operation.size();
+    lane.bytes -= heapBytes(call.operation);
     if (lane.window.remove(call)) {
       lane.windowBytes -= call.operation.size();
     }
@@ -396,11 +419,16 @@ public final class Requests {
     Exception noEffect = type.apply(message);
     Exception unknown =
         type.apply(message + ". The outcome is unknown: the write may still take effect");
+    Exception notSent = new NotSent(noEffect);
     calls.forEach(this::remove);
     for (Call call : calls) {
       Kind kind = call.operation.kind();
-      boolean written = call.firstSend > 0 && !kind.reads() && !kind.concernsLock();
-      call.outcome.completeExceptionally(written ? unknown : noEffect);
+      if (call.firstSend == 0) {
+        call.outcome.completeExceptionally(kind == Kind.LOCK ? notSent : noEffect);
+      } else {
+        call.outcome.completeExceptionally(
+            kind.reads() || kind.concernsLock() ? noEffect : unknown);
+      }
     }
   }
 
