@@ -60,7 +60,7 @@ final class FakeData implements MemberData, Agreement {
   @Override
   public <K, V> Future<AsyncMap<K, V>> map(String name) {
     return Future.succeededFuture(
-        new FakeMap<>(this, maps.computeIfAbsent(name, _ -> new HashMap<>())));
+        new FakeMap<>(this, name, maps.computeIfAbsent(name, _ -> new HashMap<>())));
   }
 
   @Override

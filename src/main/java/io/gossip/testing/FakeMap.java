@@ -1,13 +1,11 @@
 package io.gossip.testing;
 
-import static java.util.stream.Collectors.toMap;
-
 import io.gossip.member.Bytes;
 import io.gossip.shareddata.encoding.EncodedMap;
-import io.gossip.shareddata.encoding.Values;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +24,8 @@ final class FakeMap<K, V> extends EncodedMap<K, V> {
   /** Used on the data's context. An expired entry stays until a call finds it. */
   private final Map<Bytes, Stored> entries;
 
-  FakeMap(FakeData data, Map<Bytes, Stored> entries) {
+  FakeMap(FakeData data, String name, Map<Bytes, Stored> entries) {
+    super(name);
     this.data = data;
     this.entries = entries;
   }
@@ -81,16 +80,13 @@ final class FakeMap<K, V> extends EncodedMap<K, V> {
   }
 
   @Override
-  public Future<Map<K, V>> entries() {
+  protected Future<Void> list(boolean withValues, BiConsumer<Bytes, Bytes> each) {
     return unexpired()
         .map(
-            all ->
-                all.entrySet().stream()
-                    .collect(
-                        toMap(
-                            entry -> Values.<K>decode(entry.getKey()),
-                            entry -> Values.<V>decode(entry.getValue().value),
-                            (first, second) -> second)));
+            all -> {
+              all.forEach((key, stored) -> each.accept(key, stored.value));
+              return null;
+            });
   }
 
   private Future<Map<Bytes, Stored>> unexpired() {

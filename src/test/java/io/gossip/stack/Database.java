@@ -4,7 +4,6 @@ import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.FencedLock;
 import io.gossip.member.Bytes;
 import io.gossip.shareddata.encoding.EncodedMap;
-import io.gossip.shareddata.encoding.Values;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.AsyncMap;
@@ -14,6 +13,7 @@ import java.net.ConnectException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -64,7 +64,7 @@ final class Database {
     @Override
     public <K, V> Future<AsyncMap<K, V>> map(String name) {
       return Future.succeededFuture(
-          new Table<>(process, maps.computeIfAbsent(name, first -> new LinkedHashMap<>())));
+          new Table<>(process, name, maps.computeIfAbsent(name, first -> new LinkedHashMap<>())));
     }
 
     @Override
@@ -156,7 +156,8 @@ final class Database {
     private final AppProcess process;
     private final Map<Bytes, Bytes> rows;
 
-    Table(AppProcess process, Map<Bytes, Bytes> rows) {
+    Table(AppProcess process, String name, Map<Bytes, Bytes> rows) {
+      super(name);
       this.process = process;
       this.rows = rows;
     }
@@ -212,13 +213,12 @@ final class Database {
     }
 
     @Override
-    public Future<Map<K, V>> entries() {
+    protected Future<Void> list(boolean withValues, BiConsumer<Bytes, Bytes> each) {
       return execute(
           process,
           () -> {
-            Map<K, V> entries = new LinkedHashMap<>();
-            rows.forEach((key, value) -> entries.put(Values.decode(key), Values.decode(value)));
-            return entries;
+            rows.forEach(each);
+            return null;
           });
     }
   }

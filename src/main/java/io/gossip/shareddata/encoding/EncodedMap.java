@@ -4,9 +4,12 @@ import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,10 @@ public abstract class EncodedMap<K, V> implements AsyncMap<K, V> {
   /** The TTL that a backend receives for an entry that never expires. */
   static final long NO_TTL = 0;
 
+  private static final String UNCHANGED = "The call has changed nothing";
+  private static final String REMOVED = "The entry was removed";
+  private static final String REPLACED = "The new value was stored";
+
   /**
    * The result of a conditional write.
    *
@@ -27,6 +34,19 @@ public abstract class EncodedMap<K, V> implements AsyncMap<K, V> {
    *     if there was no entry
    */
   public record Attempt(boolean applied, @Nullable Bytes current) {}
+
+  protected final String name;
+
+  protected EncodedMap(String name) {
+    this.name = name;
+  }
+
+  /**
+   * Passes each key and value to the consumer, whose exception fails the result.
+   *
+   * @param withValues if false, any value may be passed
+   */
+  protected abstract Future<Void> list(boolean withValues, BiConsumer<Bytes, Bytes> each);
 
   public abstract Future<@Nullable Bytes> getBytes(Bytes key);
 
@@ -44,7 +64,7 @@ public abstract class EncodedMap<K, V> implements AsyncMap<K, V> {
 
   @Override
   public final Future<V> get(K key) {
-    return getBytes(Values.encode(key)).map(this::decode);
+    return getBytes(Values.encode(key)).map(found -> decode(key, found, UNCHANGED));
   }
 
   @Override
@@ -59,18 +79,19 @@ public abstract class EncodedMap<K, V> implements AsyncMap<K, V> {
 
   @Override
   public final Future<V> putIfAbsent(K key, V value) {
-    return putBytesIfAbsent(Values.encode(key), Values.encode(value), NO_TTL).map(this::decode);
+    return putBytesIfAbsent(Values.encode(key), Values.encode(value), NO_TTL)
+        .map(found -> decode(key, found, UNCHANGED));
   }
 
   @Override
   public final Future<V> putIfAbsent(K key, V value, long ttl) {
     return putBytesIfAbsent(Values.encode(key), Values.encode(value), checkTtl(ttl))
-        .map(this::decode);
+        .map(found -> decode(key, found, UNCHANGED));
   }
 
   @Override
   public final Future<V> remove(K key) {
-    return removeBytes(Values.encode(key)).map(this::decode);
+    return removeBytes(Values.encode(key)).map(found -> decode(key, found, REMOVED));
   }
 
   @Override
@@ -82,12 +103,14 @@ public abstract class EncodedMap<K, V> implements AsyncMap<K, V> {
 
   @Override
   public final Future<V> replace(K key, V value) {
-    return replaceBytes(Values.encode(key), Values.encode(value), NO_TTL).map(this::decode);
+    return replaceBytes(Values.encode(key), Values.encode(value), NO_TTL)
+        .map(found -> decode(key, found, REPLACED));
   }
 
   @Override
   public final Future<V> replace(K key, V value, long ttl) {
-    return replaceBytes(Values.encode(key), Values.encode(value), checkTtl(ttl)).map(this::decode);
+    return replaceBytes(Values.encode(key), Values.encode(value), checkTtl(ttl))
+        .map(found -> decode(key, found, REPLACED));
   }
 
   @Override
@@ -102,13 +125,26 @@ public abstract class EncodedMap<K, V> implements AsyncMap<K, V> {
   }
 
   @Override
-  public Future<Set<K>> keys() {
-    return entries().map(all -> new HashSet<>(all.keySet()));
+  public final Future<Set<K>> keys() {
+    Set<K> keys = new HashSet<>();
+    return list(false, (key, _) -> keys.add(decodeKey(key))).map(keys);
   }
 
   @Override
-  public Future<List<V>> values() {
+  public final Future<List<V>> values() {
     return entries().map(all -> new ArrayList<>(all.values()));
+  }
+
+  @Override
+  public final Future<Map<K, V>> entries() {
+    Map<K, V> entries = new HashMap<>();
+    return list(
+            true,
+            (encodedKey, value) -> {
+              K key = decodeKey(encodedKey);
+              entries.put(key, decode(key, value, UNCHANGED));
+            })
+        .map(entries);
   }
 
   private Future<Boolean> replaceIfEqual(Bytes key, Bytes expected, Bytes value, long ttl) {
@@ -141,7 +177,35 @@ public abstract class EncodedMap<K, V> implements AsyncMap<K, V> {
     return ttl;
   }
 
-  private @Nullable V decode(@Nullable Bytes value) {
-    return value == null ? null : Values.decode(value);
+  /**
+   * Decodes the value that a call has found.
+   *
+   * @param effect what the call has done to the entry, which a failure here does not undo
+   */
+  private @Nullable V decode(K key, @Nullable Bytes value, String effect) {
+    try {
+      return value == null ? null : Values.decode(value);
+    } catch (RuntimeException | LinkageError e) {
+      throw unreadable("the value of key " + Excerpt.of(key), effect, e);
+    }
+  }
+
+  private K decodeKey(Bytes key) {
+    try {
+      return Values.decode(key);
+    } catch (RuntimeException | LinkageError e) {
+      throw unreadable("a key", UNCHANGED, e);
+    }
+  }
+
+  private IllegalStateException unreadable(String what, String effect, Throwable cause) {
+    return new IllegalStateException(
+        "Cannot read %s in map %s. %s. %s"
+            .formatted(
+                what,
+                Excerpt.of(name),
+                effect,
+                cause instanceof IllegalStateException ? cause.getMessage() : cause),
+        cause);
   }
 }

@@ -98,7 +98,7 @@ public final class Values {
     Object value;
     try {
       value = decode(stored);
-    } catch (IllegalStateException unreadable) {
+    } catch (RuntimeException | LinkageError unreadable) {
       // The caller cannot hold an instance of a class that this node cannot load.
       return false;
     }

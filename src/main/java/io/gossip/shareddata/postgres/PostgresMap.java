@@ -2,16 +2,12 @@ package io.gossip.shareddata.postgres;
 
 import io.gossip.member.Bytes;
 import io.gossip.shareddata.encoding.EncodedMap;
-import io.gossip.shareddata.encoding.Values;
 import io.gossip.shareddata.encoding.Windows;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A map stored as rows of {@code gossip_map}. */
@@ -42,11 +38,10 @@ public final class PostgresMap<K, V> extends EncodedMap<K, V> {
           RETURNING value""";
 
   private final PostgresDatabase database;
-  private final String name;
 
   public PostgresMap(PostgresDatabase database, String name) {
+    super(name);
     this.database = database;
-    this.name = name;
   }
 
   /** Counts in an entry of {@link Windows}, with one statement. */
@@ -123,25 +118,13 @@ public final class PostgresMap<K, V> extends EncodedMap<K, V> {
   }
 
   @Override
-  public Future<Set<K>> keys() {
-    return select("key")
+  protected Future<Void> list(boolean withValues, BiConsumer<Bytes, Bytes> each) {
+    return select(withValues ? "key, value" : "key")
         .map(
             rows -> {
-              Set<K> keys = new HashSet<>();
-              rows.forEach(row -> keys.add(Values.decode(bytes(row, 0))));
-              return keys;
-            });
-  }
-
-  @Override
-  public Future<Map<K, V>> entries() {
-    return select("key, value")
-        .map(
-            rows -> {
-              Map<K, V> all = new HashMap<>();
               rows.forEach(
-                  row -> all.put(Values.decode(bytes(row, 0)), Values.decode(bytes(row, 1))));
-              return all;
+                  row -> each.accept(bytes(row, 0), withValues ? bytes(row, 1) : Bytes.EMPTY));
+              return null;
             });
   }
 

@@ -6,24 +6,18 @@ import io.gossip.raft.model.Operation;
 import io.gossip.raft.model.Operation.Kind;
 import io.gossip.raft.model.Outcome;
 import io.gossip.shareddata.encoding.EncodedMap;
-import io.gossip.shareddata.encoding.Values;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A map in the state that Raft replicates. */
 final class RaftMap<K, V> extends EncodedMap<K, V> {
   private final RaftAgreement agreement;
-  private final String name;
 
   RaftMap(RaftAgreement agreement, String name) {
+    super(name);
     this.agreement = agreement;
-    this.name = name;
   }
 
   private Operation of(Kind kind, Bytes key) {
@@ -84,19 +78,7 @@ final class RaftMap<K, V> extends EncodedMap<K, V> {
   }
 
   @Override
-  public Future<Map<K, V>> entries() {
-    Map<K, V> entries = new HashMap<>();
-    return list(true, (key, value) -> entries.put(Values.decode(key), Values.decode(value)))
-        .map(entries);
-  }
-
-  @Override
-  public Future<Set<K>> keys() {
-    Set<K> keys = new HashSet<>();
-    return list(false, (key, value) -> keys.add(Values.decode(key))).map(keys);
-  }
-
-  private Future<Void> list(boolean withValues, BiConsumer<Bytes, Bytes> each) {
+  protected Future<Void> list(boolean withValues, BiConsumer<Bytes, Bytes> each) {
     Promise<Void> done = agreement.promise();
     readPages(Listing.first(name, withValues), each, done);
     return done.future();
