@@ -8,6 +8,7 @@ import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.keyed.MinorityWait;
 import io.gossip.member.Bytes;
 import io.gossip.shareddata.calls.ObservedCalls;
+import io.gossip.shareddata.encoding.LengthLimit;
 import io.gossip.shareddata.nodes.ClusterNodes;
 import io.gossip.shareddata.replicated.RaftAgreement;
 import io.gossip.shareddata.replicated.RaftHost;
@@ -157,26 +158,38 @@ public final class DataNode implements MemberData {
 
   @Override
   public <K, V> Future<AsyncMap<K, V>> map(String name) {
-    return agreed(used -> calls.map(used.<K, V>map(name)), "map " + name, "getLocalAsyncMap");
+    return agreed(
+        used -> calls.map(LengthLimit.<K, V>map(name, () -> used.map(name))),
+        "map " + name,
+        "getLocalAsyncMap");
   }
 
   @Override
   public Future<Lock> lock(String name, long timeoutMillis) {
     return agreed(
-        used -> afterCurrentTask().compose(due -> calls.lock(() -> used.lock(name, timeoutMillis))),
+        used -> LengthLimit.name("lock name", name, () -> lock(used, name, timeoutMillis)),
         "lock " + name,
         "getLocalLock");
   }
 
+  private Future<Lock> lock(Agreement used, String name, long timeoutMillis) {
+    return afterCurrentTask().compose(due -> calls.lock(() -> used.lock(name, timeoutMillis)));
+  }
+
   @Override
   public Future<Counter> counter(String name) {
-    return agreed(used -> calls.counter(used.counter(name)), "counter " + name, "getLocalCounter");
+    return agreed(
+        used -> calls.counter(LengthLimit.counter(name, () -> used.counter(name))),
+        "counter " + name,
+        "getLocalCounter");
   }
 
   @Override
   public Future<Long> increment(String name, long ttlMillis) {
     return agreed(
-        used -> calls.write(() -> used.increment(name, ttlMillis)),
+        used ->
+            LengthLimit.name(
+                "counter name", name, () -> calls.write(() -> used.increment(name, ttlMillis))),
         "counter " + name,
         "getLocalCounter");
   }

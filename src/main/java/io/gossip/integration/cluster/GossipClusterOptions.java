@@ -439,8 +439,8 @@ public final class GossipClusterOptions {
   }
 
   /**
-   * The largest encoded key or value that this node writes to a map, 1,024 to 67,108,864 bytes.
-   * Larger writes fail at once.
+   * The largest encoded key or value that this node writes to a map or compares with, 1,024 to
+   * 67,108,864 bytes. Larger writes fail at once. Keys are also limited to 65,536 bytes.
    */
   public GossipClusterOptions setMaxValueBytes(int value) {
     maxValueBytes = OptionRule.range("maxValueBytes", value, 1_024, 64 * 1024 * 1024);

@@ -211,8 +211,9 @@ public final class Requests {
 
   /** Why a new call would be refused now; {@code null} if it would not. */
   @Nullable RuntimeException refusal(Operation operation) {
-    int size = Math.max(operation.key().length(), operation.value().length());
-    if (operation.kind().stores() && size > limits.maxValueBytes()) {
+    int key = operation.kind().stores() ? operation.key().length() : 0;
+    int size = Math.max(key, Math.max(operation.value().length(), operation.expected().length()));
+    if (size > limits.maxValueBytes()) {
       return new IllegalArgumentException(
           "Cannot write to map "
               + operation.name()

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Implements the contract of Vert.x' local map on a backend that stores and compares bytes: it
- * encodes keys and values, validates TTLs, and makes compare-and-set follow {@code equals}.
+ * encodes keys and values, validates keys and TTLs, and makes compare-and-set follow {@code
+ * equals}.
  *
  * <p>A backend completes its futures on the caller's context, whose class loader decodes values.
  */
@@ -64,64 +65,60 @@ public abstract class EncodedMap<K, V> implements AsyncMap<K, V> {
 
   @Override
   public final Future<V> get(K key) {
-    return getBytes(Values.encode(key)).map(found -> decode(key, found, UNCHANGED));
+    return withKey(key, this::getBytes).map(found -> decode(key, found, UNCHANGED));
   }
 
   @Override
   public final Future<Void> put(K key, V value) {
-    return putBytes(Values.encode(key), Values.encode(value), NO_TTL);
+    return store(key, value, NO_TTL);
   }
 
   @Override
   public final Future<Void> put(K key, V value, long ttl) {
-    return putBytes(Values.encode(key), Values.encode(value), checkTtl(ttl));
+    return store(key, value, checkTtl(ttl));
   }
 
   @Override
   public final Future<V> putIfAbsent(K key, V value) {
-    return putBytesIfAbsent(Values.encode(key), Values.encode(value), NO_TTL)
-        .map(found -> decode(key, found, UNCHANGED));
+    return storeIfAbsent(key, value, NO_TTL);
   }
 
   @Override
   public final Future<V> putIfAbsent(K key, V value, long ttl) {
-    return putBytesIfAbsent(Values.encode(key), Values.encode(value), checkTtl(ttl))
-        .map(found -> decode(key, found, UNCHANGED));
+    return storeIfAbsent(key, value, checkTtl(ttl));
   }
 
   @Override
   public final Future<V> remove(K key) {
-    return removeBytes(Values.encode(key)).map(found -> decode(key, found, REMOVED));
+    return withKey(key, this::removeBytes).map(found -> decode(key, found, REMOVED));
   }
 
   @Override
   public final Future<Boolean> removeIfPresent(K key, V value) {
-    Bytes encodedKey = Values.encode(key);
     Bytes expected = Values.encode(value);
-    return compareAndSet(expected, expected, stored -> removeBytesIf(encodedKey, stored));
+    return withKey(
+        key,
+        encoded -> compareAndSet(expected, expected, stored -> removeBytesIf(encoded, stored)));
   }
 
   @Override
   public final Future<V> replace(K key, V value) {
-    return replaceBytes(Values.encode(key), Values.encode(value), NO_TTL)
-        .map(found -> decode(key, found, REPLACED));
+    return replaceAny(key, value, NO_TTL);
   }
 
   @Override
   public final Future<V> replace(K key, V value, long ttl) {
-    return replaceBytes(Values.encode(key), Values.encode(value), checkTtl(ttl))
-        .map(found -> decode(key, found, REPLACED));
+    return replaceAny(key, value, checkTtl(ttl));
   }
 
   @Override
   public final Future<Boolean> replaceIfPresent(K key, V old, V value) {
-    return replaceIfEqual(Values.encode(key), Values.encode(old), Values.encode(value), NO_TTL);
+    return replaceIfEqual(key, old, value, NO_TTL);
   }
 
   @Override
   public final Future<Boolean> replaceIfPresent(K key, V old, V value, long ttl) {
-    return replaceIfEqual(
-        Values.encode(key), Values.encode(old), Values.encode(value), checkTtl(ttl));
+    return replaceIfEqual(key, old, value, checkTtl(ttl));
   }
 
   @Override
@@ -147,8 +144,35 @@ public abstract class EncodedMap<K, V> implements AsyncMap<K, V> {
         .map(entries);
   }
 
-  private Future<Boolean> replaceIfEqual(Bytes key, Bytes expected, Bytes value, long ttl) {
-    return compareAndSet(expected, expected, stored -> replaceBytesIf(key, stored, value, ttl));
+  private <T> Future<T> withKey(K key, Function<Bytes, Future<T>> call) {
+    return LengthLimit.key(key, Values.encode(key), this::getBytes, call);
+  }
+
+  private Future<Void> store(K key, V value, long ttl) {
+    Bytes bytes = Values.encode(value);
+    return withKey(key, encoded -> putBytes(encoded, bytes, ttl));
+  }
+
+  private Future<V> storeIfAbsent(K key, V value, long ttl) {
+    Bytes bytes = Values.encode(value);
+    return withKey(key, encoded -> putBytesIfAbsent(encoded, bytes, ttl))
+        .map(found -> decode(key, found, UNCHANGED));
+  }
+
+  private Future<V> replaceAny(K key, V value, long ttl) {
+    Bytes bytes = Values.encode(value);
+    return withKey(key, encoded -> replaceBytes(encoded, bytes, ttl))
+        .map(found -> decode(key, found, REPLACED));
+  }
+
+  private Future<Boolean> replaceIfEqual(K key, V old, V value, long ttl) {
+    Bytes expected = Values.encode(old);
+    Bytes bytes = Values.encode(value);
+    return withKey(
+        key,
+        encoded ->
+            compareAndSet(
+                expected, expected, stored -> replaceBytesIf(encoded, stored, bytes, ttl)));
   }
 
   /**

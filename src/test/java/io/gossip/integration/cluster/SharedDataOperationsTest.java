@@ -87,12 +87,15 @@ class SharedDataOperationsTest {
     AsyncMap<String, String> map = map(start(new GossipClusterManager(options)));
     String large = "x".repeat(100_000);
     Map<String, String> expected = new HashMap<>();
-    for (int i = 0; i < 10; i++) {
-      expected.put(large + i, "v" + i);
-      within(60, map.put(large + i, "v" + i));
+    for (int i = 0; i < 20; i++) {
+      String key = "x".repeat(50_000) + i;
+      expected.put(key, "v" + i);
+      within(60, map.put(key, "v" + i));
     }
     assertThrows(RejectedExecutionException.class, () -> within(60, map.put("k", large)));
     assertThrows(IllegalArgumentException.class, () -> within(60, map.put("k", large + large)));
+    assertThrows(
+        IllegalArgumentException.class, () -> within(60, map.removeIfPresent("k", large + large)));
     assertEquals(expected, within(60, map.entries()));
     assertEquals(expected.keySet(), within(60, map.keys()));
   }
