@@ -4,6 +4,7 @@ import io.gossip.assembly.MemberData;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.isolation.Contexts;
 import io.gossip.member.Bytes;
+import io.gossip.shareddata.encoding.LengthLimit;
 import io.gossip.shareddata.encoding.SummedCounter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -59,26 +60,33 @@ final class FakeData implements MemberData, Agreement {
 
   @Override
   public <K, V> Future<AsyncMap<K, V>> map(String name) {
-    return Future.succeededFuture(
-        new FakeMap<>(this, name, maps.computeIfAbsent(name, _ -> new HashMap<>())));
+    return LengthLimit.<K, V>map(
+        name,
+        () ->
+            Future.succeededFuture(
+                new FakeMap<>(this, name, maps.computeIfAbsent(name, _ -> new HashMap<>()))));
   }
 
   @Override
   public Future<Counter> counter(String name) {
-    return vertx
-        .sharedData()
-        .getLocalCounter(prefix + name)
-        .map(counter -> new FakeCounter(this, counter));
+    return LengthLimit.counter(
+        name,
+        () ->
+            vertx
+                .sharedData()
+                .getLocalCounter(prefix + name)
+                .map(counter -> new FakeCounter(this, counter)));
   }
 
   @Override
   public Future<Long> increment(String name, long ttlMillis) {
-    return Agreement.super.increment(name, ttlMillis);
+    return LengthLimit.name("counter name", name, () -> Agreement.super.increment(name, ttlMillis));
   }
 
   @Override
   public Future<Lock> lock(String name, long timeoutMillis) {
-    return call(() -> locks.acquire(name, timeoutMillis));
+    return LengthLimit.name(
+        "lock name", name, () -> call(() -> locks.acquire(name, timeoutMillis)));
   }
 
   /**
