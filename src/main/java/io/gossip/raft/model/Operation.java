@@ -1,6 +1,7 @@
 package io.gossip.raft.model;
 
 import io.gossip.member.Bytes;
+import io.gossip.raft.model.SnapshotRecord.Answer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -393,11 +394,13 @@ public final class Operation {
         .number(caller.oldest)
         .number(time)
         .text(name)
-        .bytes(key)
-        .bytes(value)
-        .bytes(expected)
-        .number(first)
-        .number(second);
+        .bytes(key);
+    if (Answer.sharesValue(this)) {
+      out.bytes(Answer.written(Answer.decode(this).outcome())).bytes(Bytes.EMPTY);
+    } else {
+      out.bytes(value).bytes(expected);
+    }
+    out.number(first).number(second);
   }
 
   public static Operation read(ByteReader in) {

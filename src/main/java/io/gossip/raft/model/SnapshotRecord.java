@@ -97,17 +97,45 @@ public sealed interface SnapshotRecord {
     }
   }
 
-  /** The outcome of a request that its node may repeat. */
+  /**
+   * The outcome of a request that its node may repeat. It is stored in the field {@code value}.
+   *
+   * <p>A snapshot stays in memory, where copies of removed values could take as much as all data.
+   * Until the record is written, it therefore refers to a large value in its field {@code
+   * expected}.
+   */
   record Answer(String node, long request, Outcome outcome) implements SnapshotRecord {
+    private static final int LARGE_BYTES = 128;
+
     public static Answer decode(Operation saved) {
-      return new Answer(saved.name(), saved.first(), Outcome.read(new ByteReader(saved.value())));
+      Outcome outcome = Outcome.read(new ByteReader(saved.value()));
+      return new Answer(
+          saved.name(),
+          saved.first(),
+          sharesValue(saved) ? withValue(outcome, saved.expected()) : outcome);
     }
 
     @Override
     public Operation encode() {
+      Operation saved = Operation.of(Kind.IS_ANSWER, node).numbers(request, 0);
+      Bytes value = outcome.value();
+      return value == null || value.length() < LARGE_BYTES
+          ? saved.with(written(outcome).done())
+          : saved.with(written(withValue(outcome, Bytes.EMPTY)).done()).expecting(value);
+    }
+
+    static boolean sharesValue(Operation saved) {
+      return saved.kind() == Kind.IS_ANSWER && !saved.expected().isEmpty();
+    }
+
+    static ByteWriter written(Outcome outcome) {
       ByteWriter bytes = new ByteWriter();
       outcome.write(bytes);
-      return Operation.of(Kind.IS_ANSWER, node).with(bytes.done()).numbers(request, 0);
+      return bytes;
+    }
+
+    private static Outcome withValue(Outcome outcome, Bytes value) {
+      return new Outcome(outcome.done(), outcome.number(), value, outcome.all());
     }
   }
 

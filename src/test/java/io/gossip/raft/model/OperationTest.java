@@ -1,5 +1,6 @@
 package io.gossip.raft.model;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.member.Bytes;
@@ -44,5 +45,23 @@ class OperationTest {
 
   private static Bytes encode(List<Operation> operations) {
     return new ByteWriter().all(operations, (out, each) -> each.write(out)).done();
+  }
+
+  @Test
+  void aSavedOutcomeSharesALargeValueAndIsWrittenWithIt() {
+    Bytes value = Bytes.ofText("v".repeat(1_000));
+    SnapshotRecord.Answer answer = new SnapshotRecord.Answer("a", 7, Outcome.of(value));
+    Operation saved = answer.encode();
+    assertThat(saved.value().length()).isLessThan(10);
+    assertThat(SnapshotRecord.Answer.decode(saved).outcome().value()).isSameAs(value);
+
+    ByteWriter outcome = new ByteWriter();
+    answer.outcome().write(outcome);
+    ByteWriter written = new ByteWriter();
+    saved.write(written);
+    Operation read = Operation.read(new ByteReader(written.done()));
+    assertThat(read)
+        .isEqualTo(Operation.of(Operation.Kind.IS_ANSWER, "a").with(outcome.done()).numbers(7, 0));
+    assertThat(SnapshotRecord.Answer.decode(read)).isEqualTo(answer);
   }
 }
