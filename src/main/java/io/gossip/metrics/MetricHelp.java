@@ -99,7 +99,7 @@ final class MetricHelp {
     say("data.failures", "Calls to maps, locks and counters that failed");
     say("data.commit", "Duration of successful writes to maps and counters");
     say("data.flush", "Duration of writes to the data directory, including the flush");
-    say("data.bytes", "Size of the maps in this node's copy, in bytes");
+    say("data.bytes", "Size of the maps, counters and locks in this node's copy, in bytes");
     say("data.max.bytes", "The maxDataBytes option of this node");
     say("data.problems", "Whether a node reports this shared data problem: 1 or 0");
     // Raft
