@@ -74,6 +74,19 @@ class MessageCountTest {
   }
 
   @Test
+  void aReleaseAndTheNextRequestShareOneRound() {
+    Node caller = settled(3).get(1);
+    Operation lock = Operation.of(Kind.LOCK, "l", Bytes.EMPTY);
+    cluster.ask(caller, lock);
+    long start = cluster.network.now();
+
+    var _ = caller.consensus.ask(Operation.unlock("l", lastRequest().caller().number()), 10_000);
+
+    assertTrue(cluster.await(caller.consensus.ask(lock, 10_000)).done());
+    assertEquals(4, cluster.network.now() - start, "four hops of 1 ms");
+  }
+
+  @Test
   void grantsOfOneLockThatArriveTogetherHaveDifferentTokens() {
     Node caller = settled(3).get(1);
     Operation lock = Operation.of(Kind.LOCK, "l", Bytes.EMPTY);

@@ -53,10 +53,13 @@ public final class WriteBatches {
     if (!enabled || operation.kind() == Kind.TIME || operation.kind() == Kind.GONE) {
       return log.apply(operation).thenApply(Outcome.class::cast);
     }
-    // A fencing token derives from the log index, so an entry must grant a lock at most once.
+    // A fencing token derives from the log index, so an entry must grant a lock at most once. That
+    // holds if only its first operation on the lock can release it.
     boolean lock = operation.kind().concernsLock();
+    boolean releases = lock && operation.kind() != Kind.LOCK;
     while (!operations.isEmpty()
-        && (bytes + operation.size() > MAX_BYTES || (lock && locks.contains(operation.name())))) {
+        && (bytes + operation.size() > MAX_BYTES
+            || (releases && locks.contains(operation.name())))) {
       flush();
     }
     if (operations.isEmpty()) {
