@@ -3,6 +3,7 @@ package io.gossip.raft.data;
 import io.gossip.raft.model.Operation;
 import io.gossip.raft.model.Operation.Kind;
 import io.gossip.raft.model.Outcome;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -33,6 +34,10 @@ public final class Capacity {
 
   /** The small records of scheduled jobs and exclusive keyed services. */
   private static final Set<String> OWN_MAPS = Set.of("__vertx.gossip.jobs", "gossip.keyed");
+
+  /** The locks of leaders and singletons, scheduled jobs and exclusive keyed services. */
+  private static final List<String> OWN_LOCK_PREFIXES =
+      List.of("gossip.leader.", "gossip.job.", "gossip.keyed.");
 
   private Capacity() {}
 
@@ -83,7 +88,7 @@ public final class Capacity {
     return switch (operation.kind()) {
       case LOCK ->
           LockTable.bytes(name, operation.caller()) <= Math.max(free, reserve - state.lockBytes())
-              || isOwnLock(name);
+              || OWN_LOCK_PREFIXES.stream().anyMatch(name::startsWith);
       case ADD, SET_IF ->
           Counters.bytes(name) <= Math.max(free, reserve - state.counters().bytes())
               || !createsCounter(operation, state);
@@ -92,11 +97,6 @@ public final class Capacity {
               || OWN_MAPS.contains(name)
               || state.growth(operation) <= free;
     };
-  }
-
-  /** The locks of leaders, singletons and exclusive keyed services. */
-  private static boolean isOwnLock(String name) {
-    return name.startsWith("gossip.leader.") || name.startsWith("gossip.keyed.");
   }
 
   private static boolean createsCounter(Operation write, DataStateMachine state) {
