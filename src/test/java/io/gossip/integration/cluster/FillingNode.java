@@ -23,6 +23,7 @@ public final class FillingNode {
   private final Gossip gossip;
   private final SharedData data;
   private final Deque<Lock> held = new ArrayDeque<>();
+  private int windows;
 
   private FillingNode(Gossip gossip) {
     this.gossip = gossip;
@@ -64,6 +65,8 @@ public final class FillingNode {
           i ->
               data.getCounter(large + i)
                   .compose(counter -> counter.get().compose(n -> counter.compareAndSet(n, 0)));
+      case "windows" -> _ -> gossip.increment(large + windows++, 1_000);
+      case "longWindows" -> i -> gossip.increment(large + i, 3_600_000);
       case "locks" -> i -> data.getLock(large + i).onSuccess(held::add);
       case "lock" -> i -> data.getLock(large + i).onSuccess(Lock::release);
       case "wait" -> _ -> data.getLock(large).onSuccess(Lock::release);

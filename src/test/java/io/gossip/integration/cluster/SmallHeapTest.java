@@ -82,6 +82,29 @@ class SmallHeapTest {
   }
 
   @Test
+  void aMillionWindowsLeaveTheHeapFlatAndTooManyOpenOnesAreRefused() throws Exception {
+    for (int i = 0; i < 3; i++) {
+      start(managers.options().setExpectNodes(3));
+    }
+    ChildProcess caller = cluster.all().getLast();
+    cluster.await("a quorum", () -> failure(caller, "lock", 1, 1, 1).isEmpty());
+
+    for (int quarter = 1; quarter <= 4; quarter++) {
+      succeeds(caller, "windows", 250_000, 256, 20);
+      cluster.await("the end of all windows", () -> bytes(caller) == 0);
+      for (ChildProcess member : cluster.all()) {
+        long heap = member.call(60, "heap").getLong("result");
+        ProcessCluster.log("%d windows: %d MiB on %s", quarter * 250_000, heap >> 20, member);
+        // Apart from what a member needs, the latest snapshot can hold the windows of one second.
+        assertThat(heap).as("heap of %s", member).isLessThan(32 << 20);
+      }
+    }
+
+    fill(caller, new Filling("longWindows", "", "", 20, 256));
+    succeeds(caller, "longWindows", 10_000, 256, 20);
+  }
+
+  @Test
   void aFullDirectoryOpensAgainWithALowerLimit() throws Exception {
     GossipClusterOptions options =
         managers.options().setSharedData("disk").setDataDirectory(folder.resolve("d").toString());
