@@ -14,6 +14,9 @@ public final class HeapSize {
   private static final int ALIGNMENT = 8;
   private static final long SMALLEST_REGION = 1 << 20;
 
+  /** A smaller array loses less than a byte, which spares most calls the divisions. */
+  private static final int SMALL_BYTES = 1 << 10;
+
   private HeapSize() {}
 
   /** Includes the surplus that {@link Bytes#compact} tolerates. */
@@ -37,6 +40,9 @@ public final class HeapSize {
    */
   private static long array(long length) {
     long size = (ARRAY_HEADER + length + ALIGNMENT - 1) & -ALIGNMENT;
+    if (size < SMALL_BYTES) {
+      return size;
+    }
     long region = Math.max(SMALLEST_REGION, Long.highestOneBit(size - 1) << 1);
     return region / (region / size);
   }
