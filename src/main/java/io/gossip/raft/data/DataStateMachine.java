@@ -19,7 +19,6 @@ import io.gossip.raft.model.SnapshotRecord.Header;
 import io.gossip.raft.model.SnapshotRecord.Life;
 import io.gossip.raft.model.SnapshotRecord.LockRequest;
 import io.gossip.raft.model.SnapshotRecord.MapEntry;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -357,11 +356,8 @@ public final class DataStateMachine {
       maps.put(operation.name(), operation.key(), operation.value(), expiry(operation));
       return Outcome.of(operation.value());
     }
-    ByteBuffer value = ByteBuffer.wrap(entry.value().toArray());
-    int at = value.capacity() - Long.BYTES;
-    Bytes raised = Bytes.wrap(value.putLong(at, value.getLong(at) + 1).array());
-    maps.put(operation.name(), operation.key(), raised, entry.expiresAt());
-    return Outcome.of(raised);
+    maps.count(entry);
+    return Outcome.of(entry.value());
   }
 
   private long expiry(Operation write) {

@@ -3,6 +3,7 @@ package io.gossip.raft.data;
 import io.gossip.member.Bytes;
 import io.gossip.raft.model.HeapSize;
 import io.gossip.raft.model.Operation;
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
@@ -30,7 +31,35 @@ final class MapStore {
       Collections.unmodifiableNavigableMap(new TreeMap<>(MapStore::compare));
 
   /** An entry. {@code expiresAt} is {@link Long#MAX_VALUE} if it has no TTL. */
-  record Entry(String map, Bytes key, Bytes value, long expiresAt) {}
+  static final class Entry {
+    private final String map;
+    private final Bytes key;
+    private final long expiresAt;
+    private Bytes value;
+
+    private Entry(String map, Bytes key, Bytes value, long expiresAt) {
+      this.map = map;
+      this.key = key;
+      this.value = value;
+      this.expiresAt = expiresAt;
+    }
+
+    String map() {
+      return map;
+    }
+
+    Bytes key() {
+      return key;
+    }
+
+    Bytes value() {
+      return value;
+    }
+
+    long expiresAt() {
+      return expiresAt;
+    }
+  }
 
   /** A map with at least one entry. Its entries share one instance of its name. */
   private static final class NamedMap {
@@ -126,6 +155,13 @@ final class MapStore {
     if (expiresAt != Long.MAX_VALUE) {
       expiring.add(entry);
     }
+  }
+
+  /** Adds 1 to the number in the last eight bytes of a value, without searching any tree. */
+  void count(Entry entry) {
+    ByteBuffer value = ByteBuffer.wrap(entry.value.toArray());
+    int at = value.capacity() - Long.BYTES;
+    entry.value = Bytes.wrap(value.putLong(at, value.getLong(at) + 1).array());
   }
 
   void remove(String name, Bytes key) {
