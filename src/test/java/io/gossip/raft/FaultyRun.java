@@ -240,9 +240,10 @@ final class FaultyRun {
         operation,
         key,
         effect,
-        outcome ->
-            before ->
-                before.equals(text(outcome)) || kind == Kind.PUT ? effect.apply(before) : null,
+        outcome -> {
+          String seen = kind == Kind.REPLACE_IF && outcome.done() ? old : text(outcome);
+          return before -> before.equals(seen) || kind == Kind.PUT ? effect.apply(before) : null;
+        },
         next);
   }
 

@@ -387,7 +387,7 @@ public final class DataStateMachine {
     };
   }
 
-  /** Changes one entry. All but {@code PUT} return the previous value. */
+  /** Changes one entry. All but {@code PUT} return the previous value, unless it was expected. */
   private Outcome write(Operation operation) {
     Bytes before = operation.kind() == Kind.PUT ? null : value(entry(operation));
     boolean does = applies(operation, before);
@@ -399,7 +399,8 @@ public final class DataStateMachine {
         maps.put(operation.name(), operation.key(), operation.value(), expiry(operation));
       }
     }
-    return new Outcome(does, 0, before, List.of());
+    boolean compares = operation.kind() == Kind.REPLACE_IF || operation.kind() == Kind.REMOVE_IF;
+    return new Outcome(does, 0, does && compares ? null : before, List.of());
   }
 
   private void advance(long time) {

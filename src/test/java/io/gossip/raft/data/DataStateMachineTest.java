@@ -98,10 +98,10 @@ class DataStateMachineTest {
     assertThat(call(on(Kind.REPLACE, "k", "3"))).isEqualTo(previous(true, "1"));
     Operation replace = on(Kind.REPLACE_IF, "k", "4");
     assertThat(call(replace.expecting(Bytes.ofText("1")))).isEqualTo(previous(false, "3"));
-    assertThat(call(replace.expecting(Bytes.ofText("3")))).isEqualTo(previous(true, "3"));
+    assertThat(call(replace.expecting(Bytes.ofText("3")))).isEqualTo(Outcome.of(true));
     Operation remove = on(Kind.REMOVE_IF, "k");
     assertThat(call(remove.expecting(Bytes.ofText("3")))).isEqualTo(previous(false, "4"));
-    assertThat(call(remove.expecting(Bytes.ofText("4")))).isEqualTo(previous(true, "4"));
+    assertThat(call(remove.expecting(Bytes.ofText("4")))).isEqualTo(Outcome.of(true));
     assertThat(get("k")).isNull();
   }
 
