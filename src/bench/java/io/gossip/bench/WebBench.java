@@ -9,8 +9,10 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -27,10 +29,10 @@ final class WebBench extends Comparison {
   private Set<WebRow> rows = EnumSet.allOf(WebRow.class);
 
   @Option(names = "--warm-up", description = "Warm-up of each row and system, in seconds.")
-  private int warmUpSeconds = 15;
+  private int warmUpSeconds = 25;
 
   @Option(names = "--seconds", description = "Duration of each measurement.")
-  private int seconds = 6;
+  private int seconds = 4;
 
   WebBench() {
     super(3, "gossip", "hazelcast", WebNode.REDIS);
@@ -47,9 +49,13 @@ final class WebBench extends Comparison {
           clusters.getLast().start(round);
         }
         takeTurns(clusters, warmUpSeconds);
-        clusters.forEach(cluster -> cluster.totals.clear());
+        for (Cluster cluster : clusters) {
+          cluster.reset();
+        }
         takeTurns(clusters, seconds);
-        clusters.forEach(Cluster::save);
+        for (Cluster cluster : clusters) {
+          cluster.save();
+        }
       } finally {
         clusters.forEach(cluster -> cluster.processes.forEach(ChildProcess::close));
       }
@@ -79,6 +85,7 @@ final class WebBench extends Comparison {
     final List<ChildProcess> processes = new ArrayList<>();
     final List<ChildProcess> nodes = new ArrayList<>();
     final Map<WebRow, Total> totals = new EnumMap<>(WebRow.class);
+    private @Nullable CompilerShare compilers;
 
     Cluster(String system) {
       this.system = system;
@@ -133,7 +140,13 @@ final class WebBench extends Comparison {
       return sum;
     }
 
-    void save() {
+    void reset() throws IOException {
+      totals.clear();
+      compilers = new CompilerShare(nodes.stream().map(ChildProcess::pid).toList());
+    }
+
+    void save() throws IOException {
+      samples().add(system, "compilerPercent", Objects.requireNonNull(compilers).percent());
       totals.forEach(
           (row, total) -> {
             samples().add(system, row + " per second", total.calls * 1e9 / total.nanos);
