@@ -5,13 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.ChildJvm;
 import io.gossip.Slow;
+import io.gossip.app.Gossip;
 import io.gossip.config.member.ConfigFile;
+import io.gossip.harness.Application;
 import io.gossip.harness.ChildProcess;
 import io.gossip.harness.Poll;
 import io.gossip.harness.ProcessCluster;
+import io.gossip.integration.cluster.PostgresAgreement;
 import io.gossip.integration.cluster.PostgresServer;
 import io.gossip.interop.LoopbackPorts;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.pgclient.PgBuilder;
+import io.vertx.pgclient.PgConnectOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,7 +168,7 @@ class ChatDeploymentTest {
             256,
             ChildJvm.classPath(),
             "-D" + ConfigFile.PROPERTY + "=" + file,
-            ChatProcess.class.getName(),
+            Member.class.getName(),
             config.encode()),
         _ -> {});
   }
@@ -254,5 +261,29 @@ class ChatDeploymentTest {
     }
     outcomes.merge(status == 0 ? "failed" : String.valueOf(status), 1, Integer::sum);
     return status;
+  }
+
+  /**
+   * Runs four instances of {@link Chat} until SIGTERM, and answers any command with its statistics.
+   */
+  static final class Member {
+    private Member() {}
+
+    /** The argument is the verticle's configuration. With {@code database}, it uses PostgreSQL. */
+    public static void main(String[] arguments) {
+      JsonObject config = new JsonObject(arguments[0]);
+      Vertx vertx = Vertx.vertx();
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
+      if (config.containsKey("database")) {
+        var database = new PgConnectOptions(config.getJsonObject("database"));
+        var pool = PgBuilder.pool().connectingTo(database).using(vertx);
+        Gossip.start(vertx, () -> new PostgresAgreement(pool.build())).await();
+      }
+      var options = new DeploymentOptions().setConfig(config).setInstances(ThreeMembers.INSTANCES);
+      vertx.deployVerticle(Chat::new, options).await();
+      Gossip gossip = Gossip.start(vertx).await();
+      Application.serve(vertx.getOrCreateContext(), (_, _) -> gossip.client().stats());
+      Runtime.getRuntime().halt(1);
+    }
   }
 }
