@@ -60,7 +60,7 @@ export function Figures(raft, data, keys) {
       lost ? "Quorum lost" : raft.failuresTolerated ? `${count(raft.failuresTolerated, "more voter")} can fail` : "No voter can fail", lost || (raft.failuresTolerated ? "" : "suspect")),
     raft.durable == null ? null : Figure("durability", "Durability", raft.durable ? "On disk" : "In memory",
       raft.durable ? "Survives a restart of all nodes" : "Lost if all nodes stop"),
-    data ? Figure("size", data.stale ? "Map data (stale)" : "Map data", size(data.bytes),
+    data ? Figure("size", data.stale ? "Data size (stale)" : "Data size", size(data.bytes),
       [`${percent(used)} of ${size(data.maxBytes)}`, Refused(data), Share(used)], used >= NEARLY_FULL ? "suspect" : "") : null,
   ].filter((figure) => figure && (!keys || keys.includes(String(figure.key)))));
 }

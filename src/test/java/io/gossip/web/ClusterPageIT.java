@@ -45,7 +45,7 @@ class ClusterPageIT extends InTheBrowser {
             .keeps(site.token())) {
       dashboard.at("");
       assertThat(dashboard.find(".raft-summary dt"))
-          .hasText(new String[] {"Raft leader", "Failure tolerance", "Map data"});
+          .hasText(new String[] {"Raft leader", "Failure tolerance", "Data size"});
       assertThat(dashboard.find(".raft-summary .is-tolerance .value")).hasText("1");
       assertThat(dashboard.find(".picture .role.is-leader")).hasCount(1);
       assertThat(dashboard.find(".picture .role.is-voter")).hasCount(2);

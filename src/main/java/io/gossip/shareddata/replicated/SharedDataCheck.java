@@ -33,7 +33,7 @@ public final class SharedDataCheck {
   /** The manual asks for this many times {@code maxDataBytes} of disk space. */
   private static final int DISK_FACTOR = 3;
 
-  /** The maps are full for this long after a refusal. */
+  /** The data counts as full for this long after a refusal. */
   private static final long REFUSAL_MILLIS = 5_000;
 
   /**
