@@ -110,7 +110,7 @@ class LimitsTest {
     "Query timeout,bus.QueryRequest,MAX_TIMEOUT_MILLIS,3600000,hour",
     "Query timeout,bus.internal.HttpRoute,MAX_WAIT_MILLIS,1000,s",
     "Time to live,bus.internal.StateRequests,MAX_TTL_MILLIS,86400000,days",
-    "'Map value in Raft, or the value that a write expects',integration.cluster.GossipClusterOptions,DEFAULT_MAX_VALUE_BYTES,1048576,MiB",
+    "'Map value in Raft, or the value that a write expects',shareddata.DataOptions,MAX_VALUE_BYTES,1048576,MiB",
     "Response time,bus.internal.HttpRoute,DEFAULT_TIMEOUT_MILLIS,1000,s",
     "Resources for `film/explain`,web.ExplainRoute,MAX_BYTES,1048576,MiB",
     "Time to open the store,node.runtime.Store,TIMEOUT_MILLIS,60000,minutes",

@@ -13,6 +13,11 @@ import org.slf4j.LoggerFactory;
 
 /** Checks the options of shared data against each other, and derives Raft's settings. */
 public final class DataOptions {
+  private static final int MAX_VALUE_BYTES = 8 << 20;
+
+  /** A write needs several copies of its value, beside data that can fill half of the heap. */
+  private static final int HEAP_PER_VALUE = 32;
+
   private static final Logger LOG =
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
 
@@ -113,7 +118,9 @@ public final class DataOptions {
     long heap = Runtime.getRuntime().maxMemory();
     Limits limits =
         new Limits(
-            options.getMaxValueBytes(),
+            options.getMaxValueBytes() == 0
+                ? (int) Math.min(MAX_VALUE_BYTES, heap / HEAP_PER_VALUE)
+                : options.getMaxValueBytes(),
             options.getMaxDataBytes() == 0 ? heap / 2 : options.getMaxDataBytes(),
             options.getMaxQueuedCalls(),
             options.getMaxQueuedBytes() == 0 ? heap / 4 : options.getMaxQueuedBytes());

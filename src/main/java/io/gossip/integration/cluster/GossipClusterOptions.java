@@ -35,7 +35,7 @@ public final class GossipClusterOptions {
   public static final int DEFAULT_REPLACE_MILLIS = 10_000;
   public static final int DEFAULT_RESTART_MILLIS = 0;
   public static final int DEFAULT_HANDOVER_MILLIS = 20_000;
-  public static final int DEFAULT_MAX_VALUE_BYTES = 8 * 1024 * 1024;
+  public static final int DEFAULT_MAX_VALUE_BYTES = 0;
   public static final long DEFAULT_MAX_DATA_BYTES = 0;
   public static final int DEFAULT_MAX_QUEUED_CALLS = 50_000;
   public static final long DEFAULT_MAX_QUEUED_BYTES = 0;
@@ -440,10 +440,12 @@ public final class GossipClusterOptions {
 
   /**
    * The largest encoded key or value that this node writes to a map or compares with, 1,024 to
-   * 67,108,864 bytes. Larger writes fail at once. Keys are also limited to 65,536 bytes.
+   * 67,108,864 bytes; 0 for 8 MiB, or a 32nd of the maximum heap if that is less. Larger writes
+   * fail at once. Keys are also limited to 65,536 bytes.
    */
   public GossipClusterOptions setMaxValueBytes(int value) {
-    maxValueBytes = OptionRule.range("maxValueBytes", value, 1_024, 64 * 1024 * 1024);
+    maxValueBytes =
+        value == 0 ? 0 : OptionRule.range("maxValueBytes", value, 1_024, 64 * 1024 * 1024);
     return this;
   }
 

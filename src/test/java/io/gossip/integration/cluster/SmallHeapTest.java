@@ -72,6 +72,16 @@ class SmallHeapTest {
           .startsWith("java.lang.IllegalArgumentException");
     }
 
+    // The largest value that this heap allows, on full members
+    int largest = (HEAP_MIB << 20) / 32 - 1;
+    assertThat(failure(caller, "values", 1, 1, largest + 1)).contains("maxValueBytes");
+    int stored = repeat(caller, "values", ENDLESS, 1, largest).getInteger("succeeded");
+    assertThat(stored).isGreaterThan(5);
+    for (int round = 0; round < 5; round++) {
+      succeeds(caller, "values", stored, 2, largest);
+    }
+    succeeds(caller, "remove", stored, 2, 0);
+
     fill(caller, new Filling("locks", "", "", 20, 256));
     JsonObject stats = stats(caller);
     assertThat(stats.getJsonObject("gauges").getLong("voting.locks")).isGreaterThan(40_000);
