@@ -248,7 +248,19 @@ final class FaultyRun {
   }
 
   private void count(Node node, Runnable next) {
-    if (random.nextBoolean()) {
+    if (random.nextInt(4) == 0) {
+      ask(
+          node,
+          Operation.countInEntry("windows", Bytes.ofText("w"), window(1), Long.MAX_VALUE),
+          "window",
+          before -> "" + (number(before) + 1),
+          outcome ->
+              before ->
+                  window(number(before) + 1).equals(outcome.value())
+                      ? "" + (number(before) + 1)
+                      : null,
+          next);
+    } else if (random.nextBoolean()) {
       ask(
           node,
           Operation.add("c", 1),
@@ -266,6 +278,10 @@ final class FaultyRun {
           outcome -> before -> outcome.number() == number(before) ? before : null,
           next);
     }
+  }
+
+  private static Bytes window(long count) {
+    return Bytes.ofHex("%016x".formatted(count));
   }
 
   private static long number(String state) {
