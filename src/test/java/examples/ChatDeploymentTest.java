@@ -119,7 +119,7 @@ class ChatDeploymentTest {
     awaitAnnouncement();
 
     for (int i = 0; i < 3; i++) {
-      balanced.remove(httpPorts.get(i));
+      balanced.remove(/* element */ httpPorts.get(i));
       cluster.stop(List.of(cluster.all().get(i)), 30);
       launch(i, cluster.all().get(i));
       awaitReady(i);
@@ -129,7 +129,7 @@ class ChatDeploymentTest {
 
     int victim = victim();
     cluster.kill(List.of(cluster.all().get(victim)));
-    balanced.remove(httpPorts.get(victim));
+    balanced.remove(/* element */ httpPorts.get(victim));
     awaitAnnouncement();
     awaitAnnouncement();
 

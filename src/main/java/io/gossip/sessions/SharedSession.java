@@ -21,6 +21,7 @@ final class SharedSession extends AbstractSession {
    * @param entry the map's value at that time
    * @param own the values of this copy at that time, without those merged from other requests
    */
+  @SuppressWarnings("ArrayRecordComponent") // Origins are never compared.
   record Origin(String id, byte[] entry, StoredSession stored, Map<String, Bytes> own) {}
 
   private final LongSupplier clock;

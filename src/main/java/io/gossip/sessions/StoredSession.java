@@ -52,7 +52,8 @@ record StoredSession(
   }
 
   private static void write(Bytes bytes, ByteBuffer out) {
-    bytes.copyTo(out.putInt(bytes.length()).array(), out.position());
+    out.putInt(bytes.length());
+    bytes.copyTo(out.array(), out.arrayOffset() + out.position());
     out.position(out.position() + bytes.length());
   }
 
@@ -78,7 +79,7 @@ record StoredSession(
 
   private static Bytes read(ByteBuffer in) {
     int length = in.getInt();
-    Bytes bytes = Bytes.wrap(in.array()).view(in.position(), length);
+    Bytes bytes = Bytes.wrap(in.array()).view(in.arrayOffset() + in.position(), length);
     in.position(in.position() + length);
     return bytes;
   }

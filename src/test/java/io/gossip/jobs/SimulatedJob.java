@@ -176,7 +176,11 @@ final class SimulatedJob {
     private <T> void call(Supplier<T> effect, Consumer<T> done, Consumer<Throwable> failed) {
       if (!dataAvailable || random.nextDouble() < callFailures) {
         if (dataAvailable && random.nextBoolean()) {
-          after(random.nextInt(2_000), effect::get);
+          after(
+              random.nextInt(2_000),
+              () -> {
+                var _ = effect.get();
+              });
         }
         later(1_000, () -> failed.accept(new IllegalStateException("no quorum")));
         return;

@@ -123,7 +123,7 @@ class SessionsTest {
         .route()
         .handler(
             request -> {
-              int count = request.session().<Integer>get("count") instanceof Integer n ? n : 0;
+              int count = (Integer) request.session().data().getOrDefault("count", 0);
               if (!request.normalizedPath().equals("/login")) {
                 request.session().put("count", ++count);
               }
