@@ -150,6 +150,7 @@ final class RemoteCalls {
               Agreement.map(String) Agreement.counter(String) Agreement.lock(String,long)
               Agreement.leave() PostgresAgreement.map(String) PostgresAgreement.counter(String)
               PostgresAgreement.lock(String,long) PostgresAgreement.leave()
+              Agreement.increment(String,long) PostgresAgreement.increment(String,long)
               """),
           new Exempt(
               "Completes on its own peer. Gossip spreads it, which membership health covers.",
