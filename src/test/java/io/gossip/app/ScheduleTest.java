@@ -115,7 +115,9 @@ class ScheduleTest {
 
   @Test
   void oneLateRunFollowsAnUndeployment() throws Exception {
-    await(vertx.undeploy(deploy(1)));
+    String first = deploy(1);
+    advance(0); // Waits until the new job has its record.
+    await(vertx.undeploy(first));
     advance(5);
     assertThat(problems()).as("of a job that nobody offers").isEmpty();
 
