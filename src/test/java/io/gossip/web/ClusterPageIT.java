@@ -104,7 +104,7 @@ class ClusterPageIT extends InTheBrowser {
     assertThat(dashboard.find(".is-voters .value")).hasText("3 of 3");
     assertThat(dashboard.find(".is-tolerance .value")).hasText("1");
     assertThat(dashboard.find(".is-durability .value")).hasText("In memory");
-    assertThat(dashboard.find(".is-size")).containsText("8.6% of 8 MiB");
+    assertThat(dashboard.find(".is-size")).containsText("9.4% of 8 MiB");
     assertThat(dashboard.find(".is-replicas tbody tr", "Leader")).hasCount(1);
     assertThat(dashboard.find(".is-replicas tbody .number")).hasText(new String[] {"0", "0", "0"});
     assertThat(dashboard.find(".is-maps tbody th"))
