@@ -30,6 +30,7 @@ open module io.gossip {
   // io.gossip.integration
   requires io.vertx.config;
   requires static io.vertx.healthcheck;
+  requires static io.vertx.sql.client.pg;
   requires static io.prometheus.metrics.model;
   requires static micrometer.core;
   requires static micrometer.registry.prometheus;
