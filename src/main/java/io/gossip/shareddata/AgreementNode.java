@@ -1,21 +1,66 @@
 package io.gossip.shareddata;
 
+import io.gossip.shareddata.calls.BackendFault;
+import io.gossip.shareddata.calls.BackendHost;
+import io.gossip.shareddata.calls.DataCalls;
 import io.gossip.shareddata.nodes.ClusterNodes;
 import io.vertx.core.Completable;
+import io.vertx.core.Future;
 import io.vertx.core.spi.cluster.ClusteredNode;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The node as an agreement sees it. It also lists the nodes without an event bus, or an agreement
  * would release their locks.
- *
- * @param manager {@code null} if this node has no clustered event bus
  */
-record AgreementNode(String id, ClusterNodes nodes, @Nullable ClusteredNode manager)
-    implements ClusteredNode {
+final class AgreementNode implements ClusteredNode, BackendHost {
+  private final String id;
+  private final ClusterNodes nodes;
+  private final DataCalls calls;
+  private final @Nullable ClusteredNode manager;
+  private volatile Future<Void> started = Future.succeededFuture();
+  private volatile Supplier<String> notReady = () -> "";
+
+  /**
+   * Creates the node for one agreement.
+   *
+   * @param manager {@code null} if this node has no clustered event bus
+   */
+  AgreementNode(String id, ClusterNodes nodes, DataCalls calls, @Nullable ClusteredNode manager) {
+    this.id = id;
+    this.nodes = nodes;
+    this.calls = calls;
+    this.manager = manager;
+  }
+
+  Future<Void> started() {
+    return started;
+  }
+
+  String notReady() {
+    return notReady.get();
+  }
+
+  @Override
+  public void startAfter(Future<Void> check) {
+    started = check;
+  }
+
+  @Override
+  public void setReadiness(Supplier<String> reason) {
+    notReady = reason;
+  }
+
+  @Override
+  public void report(Optional<BackendFault> fault) {
+    calls.backendFault(fault);
+  }
+
   @Override
   public String getNodeId() {
     return id;

@@ -50,6 +50,7 @@ public final class DataNode implements MemberData {
   private final Backend backend;
   private volatile String id = "";
   private volatile Runnable withdrawReports = () -> {};
+  private volatile Runnable withdrawReadiness = () -> {};
 
   /**
    * Creates a node. Add {@code nodes} and then {@link #role} to the listeners of the peer.
@@ -100,12 +101,17 @@ public final class DataNode implements MemberData {
    * Starts the backend after the {@link #join}. This runs the application's code.
    *
    * @param manager {@code null} without the cluster manager
+   * @return fails if the backend must not be used with its settings
    */
-  public void startAgreement(Vertx application, @Nullable ClusteredNode manager) {
+  public Future<Void> startAgreement(Vertx application, @Nullable ClusteredNode manager) {
     Agreement agreement = agreement();
-    if (agreement != null) {
-      agreement.joined(application, new AgreementNode(id, nodes, manager));
+    if (agreement == null) {
+      return Future.succeededFuture();
     }
+    AgreementNode node = new AgreementNode(id, nodes, calls.outcomes(), manager);
+    withdrawReadiness = monitoring.addReadiness(node::notReady);
+    agreement.joined(application, node);
+    return node.started();
   }
 
   /**
@@ -154,6 +160,7 @@ public final class DataNode implements MemberData {
   void withdraw() {
     monitoring.expectedNodes(1);
     withdrawReports.run();
+    withdrawReadiness.run();
   }
 
   @Override

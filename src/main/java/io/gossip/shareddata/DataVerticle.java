@@ -104,7 +104,8 @@ public final class DataVerticle implements Deployable {
       Contexts.onUndeploy(
           context, () -> data.close().andThen(closed -> withdrawals.forEach(Runnable::run)));
       return joined
-          .compose(done -> peer.call(this::announce))
+          .compose(done -> peer.call(() -> data.node().startAgreement(vertx, null)))
+          .compose(done -> peer.call(() -> node.announce(peer.node().run(), peer.node().address())))
           .onComplete(started)
           .recover(cause -> peer.call(this::stop).transform(left -> Future.failedFuture(cause)));
     }
@@ -113,11 +114,6 @@ public final class DataVerticle implements Deployable {
       return call(() -> peer.verticle().deploy(context))
           .onSuccess(done -> deployed = true)
           .compose(done -> peer.awaitJoin());
-    }
-
-    private Future<Void> announce() {
-      data.node().startAgreement(vertx, null);
-      return node.announce(peer.node().run(), peer.node().address());
     }
 
     /** The peer calls {@link #handOver} between the stop of its services and its leave. */

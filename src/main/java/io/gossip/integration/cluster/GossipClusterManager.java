@@ -300,18 +300,19 @@ public final class GossipClusterManager implements ClusterManager {
     Future.succeededFuture()
         .map(start -> configuration.get())
         .compose(settings -> join(settings, updated))
-        .map(
+        .compose(
             joined -> {
               node = joined;
               listen(joined);
-              joined.data().startAgreement(Objects.requireNonNull(application, "init"), this);
+              Future<Void> started =
+                  joined.data().startAgreement(Objects.requireNonNull(application, "init"), this);
               ProcessWatch.addEventLoops(
                   Objects.requireNonNull(application, "init"),
                   monitoring,
                   joined.peer().node().name());
               monitoring.sections().add(joined.monitor()::addTo);
               monitoring.addReadiness(joined.monitor()::readiness);
-              return joined;
+              return started.map(joined);
             })
         .compose(joined -> joined.peer().call(() -> readCertificates(joined)))
         .onComplete(done);

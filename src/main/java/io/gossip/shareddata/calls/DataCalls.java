@@ -28,6 +28,7 @@ public final class DataCalls {
   private static final long CALLING_MILLIS = 600_000;
 
   private final Map<CallKind, CallSeries> series = new EnumMap<>(CallKind.class);
+  private volatile Optional<BackendFault> backendFault = Optional.empty();
 
   public DataCalls(CallRecorder recorder) {
     KINDS.forEach(kind -> series.put(kind, recorder.series(kind, "")));
@@ -47,7 +48,21 @@ public final class DataCalls {
   }
 
   private static boolean foundLockTaken(Throwable failure) {
-    return failure.getCause() == null && String.valueOf(failure.getMessage()).startsWith(LOCK_BUSY);
+    return failure.getCause() == null && isLockTimeout(failure);
+  }
+
+  /** Whether a lock request has failed because its time was up. */
+  public static boolean isLockTimeout(Throwable failure) {
+    return String.valueOf(failure.getMessage()).startsWith(LOCK_BUSY);
+  }
+
+  /** What the backend itself knows to be wrong, whether or not the application makes calls. */
+  public Optional<BackendFault> backendFault() {
+    return backendFault;
+  }
+
+  public void backendFault(Optional<BackendFault> fault) {
+    backendFault = fault;
   }
 
   /** Whether the application has made a call in the last ten minutes. */

@@ -3,6 +3,7 @@ package io.gossip.shareddata.replicated;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.DataReport;
 import io.gossip.member.internal.Problem;
+import io.gossip.shareddata.calls.BackendFault;
 import io.gossip.shareddata.calls.DataCalls;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +15,24 @@ final class CallsCheck {
   /** The report of a node without Raft. Call it about twice a second. */
   DataReport next(DataCalls calls, long now, String member) {
     long since = seen.map(Problem::since).orElse(now);
-    seen = problem(calls, now, member).map(problem -> problem.withSince(since));
+    Optional<Problem> failing = problem(calls, now, member);
+    boolean allFail = failing.filter(Problem::critical).isPresent();
+    seen =
+        calls
+            .backendFault()
+            .map(fault -> problem(fault, allFail, member))
+            .or(() -> failing)
+            .map(problem -> problem.withSince(since));
     return new DataReport(seen.stream().toList(), calls.calling(now));
+  }
+
+  private static Problem problem(BackendFault fault, boolean allFail, String member) {
+    return DataProblems.of(
+        DataProblems.CALLS,
+        fault.stopsAllCalls() || allFail,
+        List.of(member),
+        "Calls on %s fail. %s.".formatted(member, fault.problem()),
+        fault.advice() + ".");
   }
 
   static Optional<Problem> problem(DataCalls calls, long now, String member) {
