@@ -72,7 +72,7 @@ public final class DataNode implements MemberData {
     this.raftRemedy = DataOptions.remedy(options);
     if (own != null) {
       this.role = new RaftRefusals(peer, nodes);
-      this.backend = new ExternalBackend(own);
+      this.backend = new ExternalBackend(own, monitoring::now);
     } else if (raftRemedy != null) {
       this.role = new RaftRefusals(peer, nodes);
       this.backend = new NoBackend(raftRemedy);

@@ -27,7 +27,8 @@ class MandatesTest {
   private final Promise<Lock> granted = Promise.promise();
   private final Promise<Boolean> held = Promise.promise();
   private final Mandates mandates =
-      new Mandates(new Mandates.Timers(vertx), new ExternalBackend(new OneLock(granted.future())));
+      new Mandates(
+          new Mandates.Timers(vertx), new ExternalBackend(new OneLock(granted.future()), () -> 0));
   private int released;
 
   private final class Task implements FencedLock {

@@ -24,7 +24,7 @@ class RaftAdminTest {
   void otherBackendsAreRefused() {
     // The pool is never used, so it opens no connection.
     Pool pool = PgBuilder.pool().connectingTo("postgresql://127.0.0.1:1/none").using(vertx).build();
-    SharedDataAdmin admin = new ExternalBackend(new PostgresAgreement(pool)).admin(null);
+    SharedDataAdmin admin = new ExternalBackend(new PostgresAgreement(pool), () -> 0).admin(null);
     assertThat(admin.decommission().cause()).hasMessageContaining("stored in PostgreSQL");
     Throwable refusal = admin.snapshot(new SnapshotRequest("", false)).cause();
     assertThat(((ReplyException) refusal).failureCode()).isEqualTo(409);
