@@ -1,12 +1,10 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.shareddata.postgres.PostgresCounter;
-import io.gossip.shareddata.postgres.PostgresDatabase;
-import io.gossip.shareddata.postgres.PostgresLeases;
-import io.gossip.shareddata.postgres.PostgresLocks;
-import io.gossip.shareddata.postgres.PostgresMap;
-import io.gossip.shareddata.postgres.PostgresPurge;
-import io.gossip.shareddata.postgres.PostgresThread;
+import io.gossip.shareddata.postgres.PostgresBackend;
+import io.gossip.shareddata.postgres.PostgresBackend.Direct;
+import io.gossip.shareddata.postgres.PostgresBackend.Pooled;
+import io.gossip.shareddata.postgres.PostgresBackend.Settings;
+import io.gossip.shareddata.postgres.PostgresBackend.Source;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -14,37 +12,50 @@ import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 import io.vertx.core.spi.cluster.ClusteredNode;
+import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.sqlclient.Pool;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores maps, locks and counters in PostgreSQL, where they survive a restart of all nodes. It uses
- * the tables {@code gossip_map}, {@code gossip_counter} and {@code gossip_lock}, and creates them
- * if they are missing.
+ * the tables {@code gossip_map}, {@code gossip_counter} and {@code gossip_lock}, in the first
+ * schema of the search path, and creates them if they are missing.
  *
  * <p>A lock is a lease that the node renews in the background. While the node holds any lock, it
- * reserves one of the pool's connections for renewal, unless the pool has only one.
+ * reserves one connection for renewal, unless it uses a pool that has only one.
+ *
+ * <p>While the database is unavailable, calls wait for it until {@link #timeoutMillis}. No result
+ * comes from a standby.
  *
  * <p>An instance serves one node. Configure it before the node starts.
  */
 public final class PostgresAgreement implements Agreement {
-  /** An unreachable database must not block shutdown: the leases expire anyway. */
-  private static final long LEAVE_MILLIS = 2_500;
+  private static final int DEFAULT_MAX_CONNECTIONS = 5;
 
-  private record Started(
-      Vertx vertx, PostgresDatabase database, PostgresLocks locks, PostgresPurge purge) {}
-
-  private final Pool pool;
-  private final PostgresThread thread = new PostgresThread();
+  private Source source;
   private long leaseMillis = 10_000;
   private long timeoutMillis = 30_000;
   private boolean purgeLocks;
   private volatile Handler<String> onLockLost = name -> {};
-  private volatile @Nullable Started started;
+  private volatile @Nullable PostgresBackend started;
 
   /**
-   * Uses a pool that the application owns and closes.
+   * Opens connections of its own, on its own threads, and closes them when the node leaves. They
+   * follow the host name to a new primary, even if the old one has gone silent.
+   *
+   * @param database is copied. The paths in its TLS options refer to the file system
+   * @since 0.9.0
+   */
+  public PostgresAgreement(PgConnectOptions database) {
+    Objects.requireNonNull(database, "database");
+    source = new Direct(new PgConnectOptions(database), DEFAULT_MAX_CONNECTIONS);
+  }
+
+  /**
+   * Uses a pool that the application owns and closes. A pool cannot close a silent connection, so
+   * after a failover from a host that is gone, calls can fail for about 15 minutes. Prefer {@link
+   * #PostgresAgreement(PgConnectOptions)}.
    *
    * @param pool a vertx-pg-client pool, built without a Vert.x instance or with one other than the
    *     clustered instance, which closes its own pools before its locks are released. A pool that
@@ -52,7 +63,27 @@ public final class PostgresAgreement implements Agreement {
    *     member
    */
   public PostgresAgreement(Pool pool) {
-    this.pool = Objects.requireNonNull(pool, "pool");
+    source = new Pooled(Objects.requireNonNull(pool, "pool"));
+  }
+
+  /**
+   * Sets how many connections the backend uses for calls and leases. It opens them as needed, and
+   * two more while a statement has had no response for 3 s.
+   *
+   * @param connections at least 2; the default is 5
+   * @throws IllegalStateException if the backend uses a pool, which has its own size
+   * @since 0.9.0
+   */
+  public PostgresAgreement maxConnections(int connections) {
+    checkNotStarted("maxConnections");
+    if (!(source instanceof Direct direct)) {
+      throw new IllegalStateException("maxConnections does not apply to a pool; set its maxSize");
+    }
+    if (connections < 2) {
+      throw new IllegalArgumentException("maxConnections must be at least 2, was " + connections);
+    }
+    source = new Direct(direct.database(), connections);
+    return this;
   }
 
   /**
@@ -67,7 +98,7 @@ public final class PostgresAgreement implements Agreement {
   }
 
   /**
-   * Sets the deadline for each statement, including the wait for a connection.
+   * Sets the deadline for each statement, including the wait for a connection or a failover.
    *
    * @param millis at least 1; the default is 30,000
    */
@@ -76,11 +107,7 @@ public final class PostgresAgreement implements Agreement {
     return this;
   }
 
-  /**
-   * Sets whether the rows of free locks are deleted once a minute. The default is false. Enable it
-   * only when all nodes run a release that has this method: older nodes restart the fencing token
-   * of a deleted row at 1.
-   */
+  /** Sets whether the rows of free locks are deleted once a minute. The default is false. */
   public PostgresAgreement purgeLocks(boolean purge) {
     checkNotStarted("purgeLocks");
     purgeLocks = purge;
@@ -98,72 +125,46 @@ public final class PostgresAgreement implements Agreement {
 
   @Override
   public void joined(Vertx vertx, ClusteredNode self) {
-    var database = new PostgresDatabase(pool, vertx, thread, timeoutMillis, leaseMillis);
-    var leases = new PostgresLeases(database, thread, leaseMillis);
-    var locks =
-        new PostgresLocks(
-            vertx, database, thread, leases, self.getNodeId(), name -> onLockLost.handle(name));
-    var purge = new PostgresPurge(database, thread, purgeLocks);
-    started = new Started(vertx, database, locks, purge);
-    thread.execute(purge::schedule);
+    var settings =
+        new Settings(leaseMillis, timeoutMillis, purgeLocks, name -> onLockLost.handle(name));
+    var backend = new PostgresBackend(vertx, self, source, settings);
+    started = backend;
+    backend.start();
   }
 
   @Override
   public <K, V> Future<AsyncMap<K, V>> map(String name) {
-    return Future.succeededFuture(new PostgresMap<>(started().database, name));
+    return Future.succeededFuture(started().map(name));
   }
 
   @Override
   public Future<Lock> lock(String name, long timeoutMillis) {
-    if (name.indexOf('\0') >= 0) {
-      // Checked here because locks are released in batches, which one invalid name would fail.
-      return Future.failedFuture(
-          new IllegalArgumentException(
-              "Lock name must not contain NUL, was " + name.replace("\0", "\\0")));
-    }
-    return started().locks.lock(name, timeoutMillis);
+    return started().lock(name, timeoutMillis);
   }
 
   @Override
   public Future<Counter> counter(String name) {
-    if (name.equals(PostgresLocks.FENCE_FLOOR)) {
-      return Future.failedFuture(
-          new IllegalArgumentException("Counter name " + name + " is reserved for fencing tokens"));
-    }
-    return Future.succeededFuture(new PostgresCounter(started().database, name));
+    return started().counter(name);
   }
 
   @Override
   public Future<Long> increment(String name, long ttlMillis) {
-    return PostgresMap.increment(started().database, name, ttlMillis);
+    return started().increment(name, ttlMillis);
   }
 
   @Override
   public Future<Void> leave() {
-    Started node = started;
-    if (node == null) {
-      return Future.succeededFuture();
-    }
-    return thread.call(
-        node.vertx.getOrCreateContext(),
-        () -> {
-          node.purge.close();
-          return thread.within(
-              LEAVE_MILLIS,
-              node.locks.close(),
-              () ->
-                  "Cannot release locks in PostgreSQL; they expire within " + leaseMillis + " ms");
-        });
+    PostgresBackend node = started;
+    return node == null ? Future.succeededFuture() : node.leave();
   }
 
   /** Runs the periodic purge immediately. */
   Future<Void> purge() {
-    Started node = started();
-    return thread.call(node.vertx.getOrCreateContext(), node.purge::run);
+    return started().purge();
   }
 
-  private Started started() {
-    Started node = started;
+  private PostgresBackend started() {
+    PostgresBackend node = started;
     if (node == null) {
       throw new IllegalStateException("This node has not joined its cluster yet");
     }

@@ -4,7 +4,7 @@ import io.gossip.shareddata.encoding.SummedCounter;
 import io.vertx.core.Future;
 
 /** A counter stored as a row of {@code gossip_counter}. A missing row means 0. */
-public record PostgresCounter(PostgresDatabase database, String name) implements SummedCounter {
+record PostgresCounter(PostgresDatabase database, String name) implements SummedCounter {
   /** Wraps like a Java long, where bigint would fail: (sum + 3 * 2^63) mod 2^64 - 2^63. */
   private static final String ADD =
       """
@@ -16,13 +16,13 @@ public record PostgresCounter(PostgresDatabase database, String name) implements
   @Override
   public Future<Long> get() {
     return database
-        .ask("SELECT value FROM gossip_counter WHERE name = $1", name)
+        .read("SELECT value FROM gossip_counter WHERE name = $1", name)
         .map(rows -> rows.size() == 0 ? 0L : rows.iterator().next().getLong(0));
   }
 
   @Override
   public Future<Long> addAndGet(long value) {
-    return database.ask(ADD, name, value).map(rows -> rows.iterator().next().getLong(0));
+    return database.write(ADD, name, value).map(rows -> rows.iterator().next().getLong(0));
   }
 
   @Override
@@ -32,6 +32,6 @@ public record PostgresCounter(PostgresDatabase database, String name) implements
         expected == 0
             ? "INSERT INTO gossip_counter VALUES ($1, $2) ON CONFLICT (name) DO UPDATE" + update
             : "UPDATE gossip_counter" + update + " AND name = $1";
-    return database.ask(sql, name, value, expected).map(rows -> rows.rowCount() > 0);
+    return database.write(sql, name, value, expected).map(rows -> rows.rowCount() > 0);
   }
 }

@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renews and releases this node's locks in batches, on a connection that stays out of the pool
- * while any lock is held. Confined to the {@link PostgresThread}.
+ * Renews and releases this node's locks in batches, on a connection that stays reserved while any
+ * lock is held. Confined to the {@link PostgresThread}.
  */
-public final class PostgresLeases {
+final class PostgresLeases {
   private static final Logger LOG =
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
   private static final long RETRY_MILLIS = 100;
@@ -61,7 +61,7 @@ public final class PostgresLeases {
   private boolean connecting;
   private boolean failing;
 
-  public PostgresLeases(PostgresDatabase database, PostgresThread thread, long leaseMillis) {
+  PostgresLeases(PostgresDatabase database, PostgresThread thread, long leaseMillis) {
     this.database = database;
     this.thread = thread;
     this.leaseMillis = leaseMillis;
@@ -205,9 +205,9 @@ public final class PostgresLeases {
 
   private void connect() {
     connecting = true;
-    Future<SqlConnection> connected = database.connect();
+    Future<SqlConnection> connected = database.connect(UPDATE);
     thread
-        .within(renewMillis, connected, () -> "the pool has no free connection")
+        .within(renewMillis, connected, () -> "no connection is available")
         .onComplete(
             connection -> connecting = false,
             failure -> retryLater(failure, () -> connecting = false));
@@ -267,8 +267,8 @@ public final class PostgresLeases {
   }
 
   private void offerIfAlive(SqlConnection connection) {
-    thread
-        .adopt(() -> connection.query("SELECT 1").execute())
+    database
+        .transaction(connection, "", "SELECT 1", Tuple.tuple())
         .onComplete(rows -> offer(connection), failure -> database.giveBack(connection));
   }
 
@@ -287,19 +287,23 @@ public final class PostgresLeases {
 
   /** Reserving a pool's only connection would deadlock a lock holder that runs a query. */
   private boolean canReserve() {
-    if (database.poolSize() > 1) {
+    if (database.capacity() > 1) {
       capacity = Capacity.SEVERAL;
     } else if (capacity == Capacity.UNKNOWN) {
       capacity = Capacity.PROBING;
-      database.connect().onSuccess(database::giveBack);
+      database.connect(UPDATE).onSuccess(database::giveBack);
       thread.schedule(PROBE_MILLIS, this::endProbe);
     }
     return capacity != Capacity.ONE;
   }
 
   private void endProbe() {
-    if (capacity == Capacity.SEVERAL || database.poolSize() > 1) {
+    if (capacity == Capacity.SEVERAL || database.capacity() > 1) {
       capacity = Capacity.SEVERAL;
+      return;
+    }
+    if (database.capacity() == 0 || database.obstacle(UPDATE) != null) {
+      capacity = Capacity.UNKNOWN; // The pool could not connect.
       return;
     }
     capacity = Capacity.ONE;

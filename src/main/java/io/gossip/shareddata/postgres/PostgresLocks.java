@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
  * Acquires locks. This node's callers queue per lock, and only the first one polls the database.
  * Confined to the {@link PostgresThread}, except for {@link #lock} and the locks that it returns.
  */
-public final class PostgresLocks {
+final class PostgresLocks {
   /** The counter that holds the highest fencing token of all purged rows. */
-  public static final String FENCE_FLOOR = "io.gossip.lock.fence";
+  static final String FENCE_FLOOR = "io.gossip.lock.fence";
 
   /** The advisory lock that prevents a purge between reading the floor and inserting a row. */
   static final String PURGE_KEY = "hashtext('io.gossip.lock.purge')";
@@ -80,7 +80,7 @@ public final class PostgresLocks {
   private final Map<String, LockQueue> queues = new HashMap<>();
   private boolean closed;
 
-  public PostgresLocks(
+  PostgresLocks(
       Vertx vertx,
       PostgresDatabase database,
       PostgresThread thread,
@@ -95,7 +95,7 @@ public final class PostgresLocks {
     this.onLost = onLost;
   }
 
-  public Future<Lock> lock(String name, long timeoutMillis) {
+  Future<Lock> lock(String name, long timeoutMillis) {
     Context caller = vertx.getOrCreateContext();
     long start = PostgresThread.now();
     return thread
@@ -116,7 +116,7 @@ public final class PostgresLocks {
   }
 
   /** Fails all waiters and releases all locks, including those granted in the meantime. */
-  public Future<Void> close() {
+  Future<Void> close() {
     closed = true;
     List<Future<?>> pending = new ArrayList<>();
     for (LockQueue queue : List.copyOf(queues.values())) {
@@ -227,7 +227,7 @@ public final class PostgresLocks {
         return;
       }
       attempts++;
-      attempt = database.borrow(this::acquire).onFailure(this::failed);
+      attempt = database.borrow(ACQUIRE, this::acquire).onFailure(this::failed);
     }
 
     private Future<RowSet<Row>> acquire(SqlConnection connection) {
@@ -304,7 +304,7 @@ public final class PostgresLocks {
     }
 
     private void failed(Throwable failure) {
-      if (!PostgresDatabase.isTransient(failure)) {
+      if (failure instanceof IllegalStateException || failure instanceof IllegalArgumentException) {
         // The transaction was rolled back, so there is no grant to release.
         uncertain = false;
         failAll(failure);
@@ -320,7 +320,8 @@ public final class PostgresLocks {
     }
 
     private void timeOut(Waiter waiter) {
-      waiter.result.fail(timeout(name, lastFailure));
+      Throwable obstacle = sawLockHeld(waiter) ? null : database.obstacle(ACQUIRE);
+      waiter.result.fail(timeout(name, obstacle == null ? lastFailure : obstacle));
     }
   }
 

@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A map stored as rows of {@code gossip_map}. */
-public final class PostgresMap<K, V> extends EncodedMap<K, V> {
+final class PostgresMap<K, V> extends EncodedMap<K, V> {
   private static final String LIVES = "(ends IS NULL OR ends > clock_timestamp())";
   private static final String ENTRY = " WHERE map = $1 AND key = $2 AND " + LIVES;
 
@@ -39,34 +39,34 @@ public final class PostgresMap<K, V> extends EncodedMap<K, V> {
 
   private final PostgresDatabase database;
 
-  public PostgresMap(PostgresDatabase database, String name) {
+  PostgresMap(PostgresDatabase database, String name) {
     super(name);
     this.database = database;
   }
 
   /** Counts in an entry of {@link Windows}, with one statement. */
-  public static Future<Long> increment(PostgresDatabase database, String name, long ttl) {
+  static Future<Long> increment(PostgresDatabase database, String name, long ttl) {
     return database
-        .ask(COUNT, Windows.MAP, buffer(Windows.key(name)), buffer(Windows.FIRST), millis(ttl))
+        .write(COUNT, Windows.MAP, buffer(Windows.key(name)), buffer(Windows.FIRST), millis(ttl))
         .map(rows -> Windows.count(bytes(rows.iterator().next(), 0)));
   }
 
   @Override
   public Future<@Nullable Bytes> getBytes(Bytes key) {
     return database
-        .ask("SELECT value FROM gossip_map" + ENTRY, name, buffer(key))
+        .read("SELECT value FROM gossip_map" + ENTRY, name, buffer(key))
         .map(PostgresMap::value);
   }
 
   @Override
   public Future<Void> putBytes(Bytes key, Bytes value, long ttl) {
-    return database.ask(INSERT, name, buffer(key), buffer(value), millis(ttl)).mapEmpty();
+    return database.write(INSERT, name, buffer(key), buffer(value), millis(ttl)).mapEmpty();
   }
 
   @Override
   public Future<@Nullable Bytes> putBytesIfAbsent(Bytes key, Bytes value, long ttl) {
     String sql = INSERT + " WHERE gossip_map.ends <= clock_timestamp()";
-    return attempt(key, database.ask(sql, name, buffer(key), buffer(value), millis(ttl)))
+    return attempt(key, database.write(sql, name, buffer(key), buffer(value), millis(ttl)))
         .compose(
             attempt ->
                 attempt.applied() || attempt.current() != null
@@ -78,14 +78,14 @@ public final class PostgresMap<K, V> extends EncodedMap<K, V> {
   @Override
   public Future<@Nullable Bytes> removeBytes(Bytes key) {
     return database
-        .ask("DELETE FROM gossip_map" + ENTRY + " RETURNING value", name, buffer(key))
+        .write("DELETE FROM gossip_map" + ENTRY + " RETURNING value", name, buffer(key))
         .map(PostgresMap::value);
   }
 
   @Override
   public Future<Attempt> removeBytesIf(Bytes key, Bytes expected) {
     String sql = "DELETE FROM gossip_map" + ENTRY + " AND value = $3";
-    return attempt(key, database.ask(sql, name, buffer(key), buffer(expected)));
+    return attempt(key, database.write(sql, name, buffer(key), buffer(expected)));
   }
 
   @Override
@@ -97,19 +97,21 @@ public final class PostgresMap<K, V> extends EncodedMap<K, V> {
             + ENDS
             + " FROM old WHERE gossip_map.map = old.map AND gossip_map.key = old.key"
             + " RETURNING old.value";
-    return database.ask(sql, name, buffer(key), buffer(value), millis(ttl)).map(PostgresMap::value);
+    return database
+        .write(sql, name, buffer(key), buffer(value), millis(ttl))
+        .map(PostgresMap::value);
   }
 
   @Override
   public Future<Attempt> replaceBytesIf(Bytes key, Bytes expected, Bytes value, long ttl) {
     String sql = "UPDATE gossip_map SET value = $3, ends = " + ENDS + ENTRY + " AND value = $5";
     return attempt(
-        key, database.ask(sql, name, buffer(key), buffer(value), millis(ttl), buffer(expected)));
+        key, database.write(sql, name, buffer(key), buffer(value), millis(ttl), buffer(expected)));
   }
 
   @Override
   public Future<Void> clear() {
-    return database.ask("DELETE FROM gossip_map WHERE map = $1", name).mapEmpty();
+    return database.write("DELETE FROM gossip_map WHERE map = $1", name).mapEmpty();
   }
 
   @Override
@@ -129,7 +131,8 @@ public final class PostgresMap<K, V> extends EncodedMap<K, V> {
   }
 
   private Future<RowSet<Row>> select(String columns) {
-    return database.ask("SELECT " + columns + " FROM gossip_map WHERE map = $1 AND " + LIVES, name);
+    return database.read(
+        "SELECT " + columns + " FROM gossip_map WHERE map = $1 AND " + LIVES, name);
   }
 
   /** Reads the current value if a conditional write changed no row. */

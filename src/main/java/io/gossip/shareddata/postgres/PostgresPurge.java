@@ -1,5 +1,6 @@
 package io.gossip.shareddata.postgres;
 
+import io.gossip.shareddata.postgres.PostgresFailures.Misconfigured;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.sqlclient.Tuple;
@@ -10,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * Periodically deletes expired map entries, counters at zero and, if enabled, the rows of free
  * locks.
  */
-public final class PostgresPurge {
+final class PostgresPurge {
   private static final Logger LOG =
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
   private static final long INTERVAL_MILLIS = 60_000;
@@ -62,19 +63,19 @@ public final class PostgresPurge {
   private PostgresThread.Timer next = PostgresThread.Timer.NONE;
   private boolean closed;
 
-  public PostgresPurge(PostgresDatabase database, PostgresThread thread, boolean locks) {
+  PostgresPurge(PostgresDatabase database, PostgresThread thread, boolean locks) {
     this.database = database;
     this.thread = thread;
     this.locks = locks;
   }
 
-  public void schedule() {
+  void schedule() {
     if (!closed) {
       next = thread.schedule(INTERVAL_MILLIS, () -> run().onComplete(done -> schedule()));
     }
   }
 
-  public Future<Void> run() {
+  Future<Void> run() {
     Future<Void> purged = delete(ENTRIES).compose(entries -> delete(COUNTERS));
     if (locks) {
       Tuple values = Tuple.of(BATCH, PostgresLocks.FENCE_FLOOR);
@@ -82,11 +83,17 @@ public final class PostgresPurge {
           purged.compose(
               counters -> Future.future(done -> delete(EXCLUDE_ACQUISITIONS, LOCKS, values, done)));
     }
-    return purged.onFailure(
-        failure -> LOG.warn("Cannot purge expired rows from PostgreSQL: {}", failure.getMessage()));
+    return purged.onFailure(this::failed);
   }
 
-  public void close() {
+  /** A cause that holds back other calls as well has been logged already. */
+  private void failed(Throwable failure) {
+    if (!closed && !(failure instanceof Misconfigured) && database.obstacle(ENTRIES) == null) {
+      LOG.warn("Cannot purge expired rows from PostgreSQL: {}", failure.getMessage());
+    }
+  }
+
+  void close() {
     closed = true;
     next.cancel();
   }
@@ -97,7 +104,7 @@ public final class PostgresPurge {
 
   private void delete(String setup, String sql, Tuple values, Promise<Void> done) {
     database
-        .execute(setup, sql, values)
+        .execute(setup, sql, values, false)
         .onComplete(
             rows -> {
               if (closed || rows.iterator().next().getLong(0) < BATCH) {

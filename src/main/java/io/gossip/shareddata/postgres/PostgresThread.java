@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>It exits when it has no work instead of being shut down: a connection that the pool delivers
  * after the node has left must still be returned.
  */
-public final class PostgresThread {
+final class PostgresThread {
   private static final Logger LOG =
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
 
@@ -40,7 +40,7 @@ public final class PostgresThread {
             return thread;
           });
 
-  public PostgresThread() {
+  PostgresThread() {
     executor.setRemoveOnCancelPolicy(true);
     executor.setKeepAliveTime(1, TimeUnit.SECONDS);
     executor.allowCoreThreadTimeOut(true);
@@ -51,7 +51,7 @@ public final class PostgresThread {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  public void execute(Runnable task) {
+  void execute(Runnable task) {
     schedule(0, task);
   }
 
@@ -62,7 +62,7 @@ public final class PostgresThread {
   }
 
   /** Runs an action on this thread and reports its result on the given context. */
-  public <T> Future<T> call(Context caller, Supplier<Future<T>> action) {
+  <T> Future<T> call(Context caller, Supplier<Future<T>> action) {
     Promise<T> result = ((ContextInternal) caller).promise();
     execute(() -> adopt(action).onComplete(result));
     return result.future();
@@ -80,11 +80,16 @@ public final class PostgresThread {
   }
 
   /** Fails with a {@link TimeoutException} unless the future completes in time. */
-  public <T> Future<T> within(long millis, Future<T> future, Supplier<String> message) {
+  <T> Future<T> within(long millis, Future<T> future, Supplier<String> message) {
     Promise<T> result = Promise.promise();
     Timer timer = schedule(millis, () -> result.tryFail(new TimeoutException(message.get())));
     future.onComplete(done -> timer.cancel()).onComplete(result::tryComplete, result::tryFail);
     return result.future();
+  }
+
+  /** Succeeds when the future has completed in any way, or when the time is up. */
+  Future<?> atMost(long millis, Future<?> future) {
+    return within(millis, future, () -> "").otherwiseEmpty();
   }
 
   private static void run(Runnable task) {

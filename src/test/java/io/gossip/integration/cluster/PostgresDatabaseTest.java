@@ -187,10 +187,9 @@ public class PostgresDatabaseTest {
     byte[] tooLong = new byte[4_000];
     new Random(1).nextBytes(tooLong);
     within(40, map.put(Arrays.copyOf(tooLong, 2_600), "v"));
-    assertEquals(
-        "54000",
-        assertThrows(DatabaseException.class, () -> within(40, map.put(tooLong, "v")))
-            .getSqlState());
+    var refusal =
+        assertThrows(IllegalArgumentException.class, () -> within(40, map.put(tooLong, "v")));
+    assertEquals("54000", ((DatabaseException) refusal.getCause()).getSqlState());
     String settings =
         "SELECT current_setting('transaction_isolation') || ' ' || current_setting('statement_timeout')";
     assertEquals(

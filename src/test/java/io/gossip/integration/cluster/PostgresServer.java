@@ -132,7 +132,7 @@ public final class PostgresServer extends ExternalResource implements AutoClosea
 
   /** Creates the agreement of one more node. */
   PostgresAgreement agreement() {
-    return new PostgresAgreement(pool);
+    return new PostgresAgreement(database());
   }
 
   /** Deletes the data of earlier tests. */

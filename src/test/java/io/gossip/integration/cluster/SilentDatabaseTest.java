@@ -1,5 +1,6 @@
 package io.gossip.integration.cluster;
 
+import io.gossip.Slow;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.pgclient.PgBuilder;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A database that accepts connections and never responds, as during a failover. */
+@Slow
 @Timeout(60)
 class SilentDatabaseTest {
   @Test

@@ -1,0 +1,75 @@
+package io.gossip.shareddata.postgres;
+
+import io.gossip.isolation.PrivateVertx;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.dns.AddressResolverOptions;
+import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.pgclient.PgConnection;
+import io.vertx.sqlclient.SqlConnection;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Opens connections on a private Vert.x instance, which the application can neither block nor
+ * close. Thread-safe.
+ *
+ * <p>Each connection has a deployment of its own, because {@code SqlConnection.close} waits for the
+ * outstanding responses, whereas undeploying closes the socket.
+ */
+final class Sockets {
+  private final PgConnectOptions database;
+  private final Vertx vertx;
+  private final Set<Future<Void>> closing = ConcurrentHashMap.newKeySet();
+
+  /** A connection from its first packet on. */
+  record Socket(Future<String> deployment, Future<SqlConnection> connection) {}
+
+  Sockets(PgConnectOptions database) {
+    this.database = database;
+    // A failover moves the name, however long its record may be cached.
+    AddressResolverOptions resolver =
+        new AddressResolverOptions()
+            .setCacheMaxTimeToLive(1)
+            .setHostsRefreshPeriod(1)
+            .setHostsRefreshPeriodUnit(TimeUnit.SECONDS);
+    VertxOptions options =
+        new VertxOptions()
+            .setEventLoopPoolSize(1)
+            .setUseDaemonThread(true)
+            .setAddressResolverOptions(resolver);
+    this.vertx = PrivateVertx.create("postgres", options, null);
+  }
+
+  Socket open() {
+    Promise<SqlConnection> connected = Promise.promise();
+    Future<String> deployment =
+        vertx.deployVerticle(
+            _ -> {
+              // A failure also reaches the statements. Without a handler, the client prints it.
+              PgConnection.connect(vertx, database)
+                  .<SqlConnection>map(connection -> connection.exceptionHandler(_ -> {}))
+                  .onComplete(connected);
+              return Future.succeededFuture();
+            });
+    return new Socket(deployment.onFailure(connected::tryFail), connected.future());
+  }
+
+  void close(Socket socket) {
+    Future<Void> closed = socket.deployment().compose(vertx::undeploy);
+    closing.add(closed);
+    closed.onComplete(_ -> closing.remove(closed));
+    if (!socket.connection().isComplete()) {
+      // Undeploying does not end a TCP handshake, which may still succeed.
+      socket.connection().onSuccess(SqlConnection::close);
+    }
+  }
+
+  /** Ends the threads once all sockets, which the caller must have closed, are gone. */
+  Future<Void> close() {
+    return Future.join(closing.stream().toList()).transform(_ -> vertx.close());
+  }
+}
