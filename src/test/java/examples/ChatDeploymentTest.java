@@ -17,7 +17,6 @@ import io.gossip.interop.LoopbackPorts;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -276,8 +275,7 @@ class ChatDeploymentTest {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
       if (config.containsKey("database")) {
         var database = new PgConnectOptions(config.getJsonObject("database"));
-        var pool = PgBuilder.pool().connectingTo(database).using(vertx);
-        Gossip.start(vertx, () -> new PostgresAgreement(pool.build())).await();
+        Gossip.start(vertx, () -> new PostgresAgreement(database)).await();
       }
       var options = new DeploymentOptions().setConfig(config).setInstances(ThreeMembers.INSTANCES);
       vertx.deployVerticle(Chat::new, options).await();

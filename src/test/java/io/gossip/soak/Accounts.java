@@ -117,8 +117,7 @@ final class Accounts extends VerticleBase {
   }
 
   static Agreement sharedDataIn(JsonObject database) {
-    return new PostgresAgreement(
-        PgBuilder.pool().connectingTo(new PgConnectOptions(database)).build());
+    return new PostgresAgreement(new PgConnectOptions(database));
   }
 
   static String key(int number) {

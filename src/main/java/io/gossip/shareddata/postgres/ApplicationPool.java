@@ -9,7 +9,8 @@ import java.util.function.Supplier;
 record ApplicationPool(Pool pool, PostgresThread thread) implements Connections {
   @Override
   public Future<SqlConnection> borrow(Future<?> call) {
-    return thread.adopt(pool::getConnection);
+    // A failure also reaches the statements. Without a handler, the client prints it.
+    return thread.adopt(() -> pool.getConnection().map(lent -> lent.exceptionHandler(_ -> {})));
   }
 
   @Override

@@ -73,7 +73,7 @@ final class PostgresThread {
     Promise<T> result = Promise.promise();
     try {
       action.get().onComplete(outcome -> execute(() -> result.handle(outcome)));
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       execute(() -> result.fail(e));
     }
     return result.future();
@@ -97,7 +97,7 @@ final class PostgresThread {
       task.run();
     } catch (RejectedExecutionException e) {
       LOG.debug("Dropped a PostgreSQL result because Vert.x is closed", e);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       LOG.error("Unexpected failure in the PostgreSQL backend", e);
     }
   }

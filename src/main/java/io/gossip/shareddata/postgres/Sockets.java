@@ -12,39 +12,49 @@ import io.vertx.sqlclient.SqlConnection;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens connections on a private Vert.x instance, which the application can neither block nor
- * close. Thread-safe.
+ * close. Confined to the {@link PostgresThread}.
  *
  * <p>Each connection has a deployment of its own, because {@code SqlConnection.close} waits for the
  * outstanding responses, whereas undeploying closes the socket.
  */
 final class Sockets {
   private final PgConnectOptions database;
-  private final Vertx vertx;
   private final Set<Future<Void>> closing = ConcurrentHashMap.newKeySet();
+  private @Nullable Vertx instance;
 
   /** A connection from its first packet on. */
   record Socket(Future<String> deployment, Future<SqlConnection> connection) {}
 
   Sockets(PgConnectOptions database) {
     this.database = database;
+  }
+
+  /** Not created by the constructor, because Vert.x warns of that on an event loop. */
+  private Vertx vertx() {
+    if (instance == null) {
+      instance = PrivateVertx.create("postgres", options(), null);
+    }
+    return instance;
+  }
+
+  private static VertxOptions options() {
     // A failover moves the name, however long its record may be cached.
     AddressResolverOptions resolver =
         new AddressResolverOptions()
             .setCacheMaxTimeToLive(1)
-            .setHostsRefreshPeriod(1)
-            .setHostsRefreshPeriodUnit(TimeUnit.SECONDS);
-    VertxOptions options =
-        new VertxOptions()
-            .setEventLoopPoolSize(1)
-            .setUseDaemonThread(true)
-            .setAddressResolverOptions(resolver);
-    this.vertx = PrivateVertx.create("postgres", options, null);
+            .setHostsRefreshPeriod((int) TimeUnit.SECONDS.toNanos(1));
+    return new VertxOptions()
+        .setEventLoopPoolSize(1)
+        .setUseDaemonThread(true)
+        .setAddressResolverOptions(resolver);
   }
 
   Socket open() {
+    Vertx vertx = vertx();
     Promise<SqlConnection> connected = Promise.promise();
     Future<String> deployment =
         vertx.deployVerticle(
@@ -59,7 +69,7 @@ final class Sockets {
   }
 
   void close(Socket socket) {
-    Future<Void> closed = socket.deployment().compose(vertx::undeploy);
+    Future<Void> closed = socket.deployment().compose(vertx()::undeploy);
     closing.add(closed);
     closed.onComplete(_ -> closing.remove(closed));
     if (!socket.connection().isComplete()) {
@@ -70,6 +80,7 @@ final class Sockets {
 
   /** Ends the threads once all sockets, which the caller must have closed, are gone. */
   Future<Void> close() {
+    Vertx vertx = vertx();
     return Future.join(closing.stream().toList()).transform(_ -> vertx.close());
   }
 }

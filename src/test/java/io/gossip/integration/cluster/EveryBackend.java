@@ -11,7 +11,6 @@ import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 import io.vertx.core.spi.cluster.ClusteredNode;
-import io.vertx.pgclient.PgBuilder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,11 +34,9 @@ enum EveryBackend {
             case RAFT -> members.start(members.inMemory(3));
             case MANAGER ->
                 share(members.startManager(new GossipClusterManager(members.inMemory(3))));
-            case POSTGRES, OWN -> {
-              Vertx vertx = members.vertx();
-              yield members.start(
-                  vertx, members.managers.withoutRaft(), () -> agreement(vertx, postgres));
-            }
+            case POSTGRES, OWN ->
+                members.start(
+                    members.vertx(), members.managers.withoutRaft(), () -> agreement(postgres));
             case FAKE -> share(started.isEmpty() ? fake(members) : started.getFirst().vertx());
           });
     }
@@ -56,10 +53,8 @@ enum EveryBackend {
     return vertx;
   }
 
-  private Agreement agreement(Vertx vertx, PostgresServer postgres) {
-    Agreement database =
-        new PostgresAgreement(
-            PgBuilder.pool().connectingTo(postgres.database()).using(vertx).build());
+  private Agreement agreement(PostgresServer postgres) {
+    Agreement database = new PostgresAgreement(postgres.database());
     return this == OWN ? new Own(database) : database;
   }
 

@@ -45,10 +45,12 @@ public class PostgresDatabaseTest {
   @Rule public final PostgresNodes nodes = new PostgresNodes(POSTGRES);
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  /** Runs conflicting operations of every kind from two nodes at once. */
+  /** Runs conflicting operations of every kind from a node with a pool and one without. */
   private void contend(PgConnectOptions database) throws Exception {
     List<SharedData> both =
-        List.of(nodes.start(nodes.pool(4, database)), nodes.start(nodes.pool(4, database)));
+        List.of(
+            nodes.start(nodes.pool(4, database)),
+            nodes.start(new PostgresAgreement(database)).sharedData());
     List<Future<?>> calls = new ArrayList<>();
     List<Future<Object>> inserts = new ArrayList<>();
     for (int i = 0; i < 40; i++) {

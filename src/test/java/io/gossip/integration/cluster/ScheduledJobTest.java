@@ -13,7 +13,6 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.pgclient.PgBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,12 +77,7 @@ class ScheduledJobTest {
     Vertx vertx = members.vertx();
     return backend == EveryBackend.RAFT
         ? members.start(vertx, options)
-        : members.start(
-            vertx,
-            options,
-            () ->
-                new PostgresAgreement(
-                    PgBuilder.pool().connectingTo(POSTGRES.database()).using(vertx).build()));
+        : members.start(vertx, options, () -> new PostgresAgreement(POSTGRES.database()));
   }
 
   private String offer(Member member, String name) throws Exception {
