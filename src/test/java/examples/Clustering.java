@@ -53,18 +53,22 @@ final class Clustering {
   static Future<Vertx> withPostgres(
       GossipClusterOptions clusterOptions, VertxOptions vertxOptions, PgConnectOptions database) {
     // tag::postgres[]
-    // Do not pass the clustered Vert.x instance: the pool must use its own.
-    Pool pool = PgBuilder.pool().connectingTo(database).build();
     GossipClusterManager manager =
-        new GossipClusterManager(clusterOptions).agreement(new PostgresAgreement(pool));
+        new GossipClusterManager(clusterOptions).agreement(new PostgresAgreement(database));
     return Vertx.builder().with(vertxOptions).withClusterManager(manager).buildClustered();
     // end::postgres[]
   }
 
   static Future<SharedData> memberWithPostgres(Vertx vertx, PgConnectOptions database) {
     // tag::member-postgres[]
+    return Gossip.start(vertx, () -> new PostgresAgreement(database)).map(Gossip::sharedData);
+    // end::member-postgres[]
+  }
+
+  static Future<SharedData> memberWithPool(Vertx vertx, PgConnectOptions database) {
+    // tag::member-pool[]
     ClientBuilder<Pool> pool = PgBuilder.pool().connectingTo(database).using(vertx);
     return Gossip.start(vertx, () -> new PostgresAgreement(pool.build())).map(Gossip::sharedData);
-    // end::member-postgres[]
+    // end::member-pool[]
   }
 }

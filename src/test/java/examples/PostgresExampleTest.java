@@ -13,8 +13,6 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.SharedData;
-import io.vertx.pgclient.PgBuilder;
-import io.vertx.sqlclient.Pool;
 import java.io.File;
 import java.nio.file.Files;
 import java.util.concurrent.TimeUnit;
@@ -52,19 +50,22 @@ public class PostgresExampleTest {
   }
 
   @Test
-  public void aMemberReleasesItsLockBeforeItsPoolCloses() throws Exception {
+  public void aMemberReleasesItsLockBeforeItsConnectionsClose() throws Exception {
     File file = folder.newFile("vertx-gossip.yaml");
     Files.writeString(file.toPath(), "gossip: {host: 127.0.0.1, port: 0}");
     System.setProperty("vertx.gossip.config", file.getPath());
     try {
-      for (long run = 1; run <= 2; run++) {
+      for (long run = 1; run <= 3; run++) {
         Vertx vertx = Vertx.vertx();
         try {
           SharedData shared =
-              Clustering.memberWithPostgres(vertx, POSTGRES.database()).await(20, TimeUnit.SECONDS);
+              (run == 2
+                      ? Clustering.memberWithPool(vertx, POSTGRES.database())
+                      : Clustering.memberWithPostgres(vertx, POSTGRES.database()))
+                  .await(20, TimeUnit.SECONDS);
           Counter counter = shared.getCounter("member").await(10, TimeUnit.SECONDS);
           assertEquals(run, (long) counter.incrementAndGet().await(10, TimeUnit.SECONDS));
-          // Less than the lease, which would free a lock that the first run had not released.
+          // Less than the lease, which would free a lock that the previous run had not released.
           shared.getLockWithTimeout("member", 3_000).await(10, TimeUnit.SECONDS);
         } finally {
           vertx.close().await(30, TimeUnit.SECONDS);
@@ -77,25 +78,22 @@ public class PostgresExampleTest {
 
   @Test
   public void aLostLockStopsTheWork() throws Exception {
-    Pool pool = PgBuilder.pool().connectingTo(POSTGRES.database()).build();
     Promise<String> stopped = Promise.promise();
     Vertx vertx =
         Vertx.builder()
             .with(new VertxOptions().setEventBusOptions(new EventBusOptions().setHost("127.0.0.1")))
             .withClusterManager(
-                new Managers().next(PostgresSettings.configure(pool, stopped::complete)))
+                new Managers()
+                    .next(PostgresSettings.configure(POSTGRES.database(), stopped::complete)))
             .buildClustered()
             .await(20, TimeUnit.SECONDS);
     try {
       FencedLock lock = (FencedLock) vertx.sharedData().getLock("job").await(20, TimeUnit.SECONDS);
-      pool.query("UPDATE gossip_lock SET until = '-infinity'")
-          .execute()
-          .await(10, TimeUnit.SECONDS);
+      POSTGRES.sql("UPDATE gossip_lock SET until = '-infinity'");
       assertFalse(lock.held().await(20, TimeUnit.SECONDS));
       assertEquals("job", stopped.future().await(10, TimeUnit.SECONDS));
     } finally {
       vertx.close().await(20, TimeUnit.SECONDS);
-      pool.close().await(10, TimeUnit.SECONDS);
     }
   }
 }

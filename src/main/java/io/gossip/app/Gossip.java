@@ -168,8 +168,7 @@ public final class Gossip {
    * sharedData} must be unset:
    *
    * <pre>{@code
-   * Gossip.start(vertx, () ->
-   *     new PostgresAgreement(PgBuilder.pool().connectingTo(url).using(vertx).build()))
+   * Gossip.start(vertx, () -> new PostgresAgreement(PgConnectOptions.fromUri(url)))
    * }</pre>
    *
    * @param agreement is called once for each run of the member, on its event loop, and not at all
