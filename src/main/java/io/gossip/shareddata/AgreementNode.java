@@ -11,7 +11,6 @@ import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,7 @@ final class AgreementNode implements ClusteredNode, BackendHost {
   private final DataCalls calls;
   private final @Nullable ClusteredNode manager;
   private volatile Future<Void> started = Future.succeededFuture();
-  private volatile Supplier<String> notReady = () -> "";
+  private volatile String notReady = "";
 
   /**
    * Creates the node for one agreement.
@@ -43,17 +42,17 @@ final class AgreementNode implements ClusteredNode, BackendHost {
   }
 
   String notReady() {
-    return notReady.get();
+    return notReady;
+  }
+
+  @Override
+  public void notReady(String reason) {
+    notReady = reason;
   }
 
   @Override
   public void startAfter(Future<Void> check) {
     started = check;
-  }
-
-  @Override
-  public void setReadiness(Supplier<String> reason) {
-    notReady = reason;
   }
 
   @Override

@@ -26,6 +26,7 @@ import io.vertx.core.shareddata.Lock;
 import io.vertx.core.spi.cluster.ClusteredNode;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,7 @@ public final class DataNode implements MemberData {
   private volatile String id = "";
   private volatile Runnable withdrawReports = () -> {};
   private volatile Runnable withdrawReadiness = () -> {};
+  private volatile Supplier<String> notReady = () -> "";
 
   /**
    * Creates a node. Add {@code nodes} and then {@link #role} to the listeners of the peer.
@@ -109,7 +111,8 @@ public final class DataNode implements MemberData {
       return Future.succeededFuture();
     }
     AgreementNode node = new AgreementNode(id, nodes, calls.outcomes(), manager);
-    withdrawReadiness = monitoring.addReadiness(node::notReady);
+    notReady = node::notReady;
+    withdrawReadiness = monitoring.addReadiness(notReady);
     agreement.joined(application, node);
     return node.started();
   }
@@ -125,7 +128,7 @@ public final class DataNode implements MemberData {
 
   /** See {@code GossipClusterManager#ready}. */
   public Future<Boolean> ready() {
-    return backend.ready();
+    return notReady.get().isEmpty() ? backend.ready() : Future.succeededFuture(false);
   }
 
   /** See {@code GossipClusterManager#decommission}. */

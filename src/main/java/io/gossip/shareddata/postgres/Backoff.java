@@ -103,8 +103,7 @@ final class Backoff {
       return new BackendFault(
           PostgresFailures.problem(cause),
           PostgresFailures.advice(cause),
-          List.of(LOGIN, PRIMARY, TABLES).contains(step),
-          cause instanceof Misconfigured);
+          List.of(LOGIN, PRIMARY, TABLES).contains(step));
     }
   }
 

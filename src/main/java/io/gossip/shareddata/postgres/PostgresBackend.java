@@ -1,7 +1,7 @@
 package io.gossip.shareddata.postgres;
 
-import io.gossip.shareddata.calls.BackendFault;
 import io.gossip.shareddata.calls.BackendHost;
+import io.gossip.shareddata.postgres.PostgresFailures.Misconfigured;
 import io.gossip.shareddata.postgres.PostgresSchema.ForeignTables;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -26,6 +26,7 @@ public final class PostgresBackend {
   private static final long LEAVE_MILLIS = 2_500;
 
   private static final long CLOSE_MILLIS = 250;
+  private static final String MISCONFIGURED = "this member cannot use PostgreSQL with its settings";
 
   /** Where the connections come from. */
   public sealed interface Source {}
@@ -48,7 +49,6 @@ public final class PostgresBackend {
   private final PostgresLocks locks;
   private final PostgresPurge purge;
   private final Promise<Void> started = Promise.promise();
-  private volatile String notReady = "";
   private boolean leaving;
 
   /** Creates a backend, which does nothing before {@link #start}. */
@@ -58,7 +58,7 @@ public final class PostgresBackend {
     this.host = node instanceof BackendHost member ? Optional.of(member) : Optional.empty();
     long timeoutMillis = settings.timeoutMillis();
     var transactions = new Transactions(timeoutMillis, leaseMillis);
-    var backoff = new Backoff(thread, this::report);
+    var backoff = new Backoff(thread, fault -> host.ifPresent(member -> member.report(fault)));
     Connections connections =
         switch (source) {
           case Pooled(Pool pool) -> new ApplicationPool(pool, thread);
@@ -93,11 +93,7 @@ public final class PostgresBackend {
               findTables();
               return started.future();
             });
-    host.ifPresent(
-        member -> {
-          member.setReadiness(() -> notReady);
-          member.startAfter(checked);
-        });
+    host.ifPresent(member -> member.startAfter(checked));
   }
 
   private void findTables() {
@@ -107,24 +103,21 @@ public final class PostgresBackend {
     database
         .ready()
         .onComplete(
-            _ -> started.tryComplete(),
+            _ -> {
+              host.ifPresent(member -> member.notReady(""));
+              started.tryComplete();
+            },
             failure -> {
               if (failure instanceof ForeignTables) {
                 started.tryFail(failure);
               }
+              if (failure instanceof Misconfigured && !started.future().isComplete()) {
+                // This stops a rolling update. A member that was ready once stays ready.
+                host.ifPresent(member -> member.notReady(MISCONFIGURED));
+              }
               started.tryComplete();
               thread.schedule(START_CHECK_MILLIS, this::findTables);
             });
-  }
-
-  /** A member that has never been allowed to use the database stops a rolling update. */
-  private void report(Optional<BackendFault> fault) {
-    notReady =
-        fault
-            .filter(current -> current.misconfigured() && !database.isReady())
-            .map(_ -> "this member cannot use PostgreSQL with its settings")
-            .orElse("");
-    host.ifPresent(member -> member.report(fault));
   }
 
   public <K, V> AsyncMap<K, V> map(String name) {

@@ -186,6 +186,18 @@ class PostgresMistakesTest {
   }
 
   @Test
+  void aClusterManagerIsNotReadyUntilItsDatabaseExists() throws Exception {
+    var agreement = new PostgresAgreement(POSTGRES.database().setDatabase("later"));
+    GossipClusterManager manager = members.managers.next(agreement);
+    members.startManager(manager);
+    assertThat(await(manager.ready())).isFalse();
+
+    POSTGRES.sql("CREATE DATABASE later");
+
+    eventually("the node is ready", () -> await(manager.ready()));
+  }
+
+  @Test
   void aMissingPrivilegeShowsAtOnceAndStopsOnlyTheCallsThatNeedIt() throws Exception {
     createTablesForApp();
     POSTGRES.sql("REVOKE ALL ON gossip_lock FROM app");
