@@ -12,12 +12,12 @@ import java.util.function.UnaryOperator;
  * takes effect at one moment between its call and its response. Uses Wing and Gong's search with
  * Lowe's memoization.
  */
-final class Linearizability {
+public final class Linearizability {
   /**
    * The end of an operation with an unknown outcome, which may take effect at any later time or
    * never.
    */
-  static final long OPEN = Long.MAX_VALUE;
+  public static final long OPEN = Long.MAX_VALUE;
 
   /**
    * One operation on one object.
@@ -25,7 +25,7 @@ final class Linearizability {
    * @param what the operation and its result, for messages
    * @param effect the state after it; {@code null} if its result is impossible in the state before
    */
-  record Step(String what, long called, long answered, UnaryOperator<String> effect) {
+  public record Step(String what, long called, long answered, UnaryOperator<String> effect) {
     @Override
     public String toString() {
       return "%6d-%-6s %s".formatted(called, answered == OPEN ? "" : "" + answered, what);
@@ -41,7 +41,7 @@ final class Linearizability {
   }
 
   /** Whether some order explains all results, starting from this state. */
-  static boolean explains(String start, List<Step> steps) {
+  public static boolean explains(String start, List<Step> steps) {
     return new Linearizability(steps).search(start);
   }
 
