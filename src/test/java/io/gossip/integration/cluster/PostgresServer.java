@@ -34,7 +34,7 @@ public final class PostgresServer extends ExternalResource implements AutoClosea
   private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
 
   private final boolean root = System.getProperty("user.name").equals("root");
-  private final int port = LoopbackPorts.next();
+  private final int port;
   private final String host;
   private final UnaryOperator<ProcessBuilder> onHost;
   private Vertx vertx;
@@ -48,7 +48,12 @@ public final class PostgresServer extends ExternalResource implements AutoClosea
 
   /** Creates a server on another host of a test network, whose clients it trusts. */
   public PostgresServer(String host, UnaryOperator<ProcessBuilder> onHost) {
+    this(host, LoopbackPorts.next(), onHost);
+  }
+
+  PostgresServer(String host, int port, UnaryOperator<ProcessBuilder> onHost) {
     this.host = host;
+    this.port = port;
     this.onHost = onHost;
   }
 
@@ -63,6 +68,24 @@ public final class PostgresServer extends ExternalResource implements AutoClosea
 
   /** Creates a database and starts the server. A test class that inherits it opens it again. */
   public void open() throws Exception {
+    prepare();
+    run("initdb", "-A", "trust", "-U", "postgres", "-E", "UTF8", "--locale=C", "--no-sync");
+    Files.writeString(
+        folder.resolve("pg_hba.conf"), "host all all samenet trust\n", StandardOpenOption.APPEND);
+    start();
+    pool = PgBuilder.pool().connectingTo(database()).using(vertx).build();
+  }
+
+  /** Copies the database of a running server, and starts as its streaming standby. */
+  void openAsStandbyOf(PostgresServer primary) throws Exception {
+    prepare();
+    run("pg_basebackup", "-d", primary.connectionString(), "-c", "fast", "--no-sync");
+    // The copy includes the lock file of the primary's Unix socket.
+    Files.delete(folder.resolve(".s.PGSQL." + primary.port + ".lock"));
+    startAsStandbyOf(primary);
+  }
+
+  private void prepare() throws IOException {
     Optional<Path> newest = newest();
     assumeTrue("PostgreSQL is not installed", newest.isPresent());
     programs = newest.orElseThrow();
@@ -73,11 +96,6 @@ public final class PostgresServer extends ExternalResource implements AutoClosea
           folder,
           folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
     }
-    run("initdb", "-A", "trust", "-U", "postgres", "-E", "UTF8", "--locale=C", "--no-sync");
-    Files.writeString(
-        folder.resolve("pg_hba.conf"), "host all all samenet trust\n", StandardOpenOption.APPEND);
-    start();
-    pool = PgBuilder.pool().connectingTo(database()).using(vertx).build();
   }
 
   public void start() throws Exception {
@@ -87,6 +105,28 @@ public final class PostgresServer extends ExternalResource implements AutoClosea
   /** Stops the server as a crash would. */
   public void stop() throws Exception {
     run("pg_ctl", "-w", "-m", "immediate", "stop");
+  }
+
+  /** Ends all sessions, and stops once the standbys have received everything. */
+  void stopCleanly() throws Exception {
+    run("pg_ctl", "-w", "-m", "fast", "stop");
+  }
+
+  void startAsStandbyOf(PostgresServer primary) throws Exception {
+    Files.createFile(folder.resolve("standby.signal"));
+    Files.writeString(
+        folder.resolve("postgresql.auto.conf"),
+        "primary_conninfo = '" + primary.connectionString() + "'\n",
+        StandardOpenOption.APPEND);
+    start();
+  }
+
+  void promote() throws Exception {
+    run("pg_ctl", "-w", "promote");
+  }
+
+  private String connectionString() {
+    return "host=" + host + " port=" + port + " user=postgres";
   }
 
   private static Optional<Path> newest() throws IOException {
@@ -157,6 +197,8 @@ public final class PostgresServer extends ExternalResource implements AutoClosea
     try {
       if (pool != null) {
         pool.close().await(10, TimeUnit.SECONDS);
+      }
+      if (folder != null && Files.exists(folder.resolve("postmaster.pid"))) {
         stop();
       }
       if (vertx != null) {
