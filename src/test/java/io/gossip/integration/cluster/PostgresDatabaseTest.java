@@ -189,8 +189,8 @@ public class PostgresDatabaseTest {
     byte[] tooLong = new byte[4_000];
     new Random(1).nextBytes(tooLong);
     within(40, map.put(Arrays.copyOf(tooLong, 2_600), "v"));
-    var refusal =
-        assertThrows(IllegalArgumentException.class, () -> within(40, map.put(tooLong, "v")));
+    Future<Void> put = map.put(tooLong, "v");
+    var refusal = assertThrows(IllegalArgumentException.class, () -> within(40, put));
     assertEquals("54000", ((DatabaseException) refusal.getCause()).getSqlState());
     String settings =
         "SELECT current_setting('transaction_isolation') || ' ' || current_setting('statement_timeout')";
