@@ -178,7 +178,7 @@ final class OwnConnections implements Connections {
   }
 
   private boolean mayGrow() {
-    return PostgresThread.now() >= growthResumesAt || count(Link::isWorking) == 0;
+    return PostgresThread.now() >= growthResumesAt || !canServe();
   }
 
   private void open() {
@@ -218,14 +218,22 @@ final class OwnConnections implements Connections {
 
   private void failed(Link link, Throwable failure) {
     close(link, "the login failed");
-    if (!idle.isEmpty() || count(Link::isWorking) > 0) {
+    if (canServe()) {
       growthResumesAt = PostgresThread.now() + SILENCE_MILLIS;
       cannotGrow.accept(failure);
     } else {
-      List<Promise<SqlConnection>> refused = List.copyOf(waiting);
-      waiting.clear();
-      refused.forEach(call -> call.fail(failure));
+      refuseWaiting(failure);
     }
+  }
+
+  private boolean canServe() {
+    return !idle.isEmpty() || count(Link::isWorking) > 0;
+  }
+
+  private void refuseWaiting(Throwable failure) {
+    List<Promise<SqlConnection>> refused = List.copyOf(waiting);
+    waiting.clear();
+    refused.forEach(call -> call.fail(failure));
   }
 
   /** A statement in progress fails by itself, with the server's reason. */
@@ -266,6 +274,11 @@ final class OwnConnections implements Connections {
   private void check() {
     checking = false;
     closeSilent();
+    if (count(link -> link.isOpening() && link.isSilent()) > 0 && !canServe()) {
+      // The calls then wait as in any other outage, which health reports. The login may yet
+      // succeed.
+      refuseWaiting(new IOException("the server does not respond"));
+    }
     lend();
     if (count(Link::isSilent) > 0 && PostgresThread.now() - openedAt >= SILENCE_MILLIS) {
       open();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
+import io.gossip.bus.internal.DataProblems;
 import io.gossip.harness.Processes;
 import io.gossip.integration.cluster.DataMembers.Member;
 import io.gossip.shareddata.postgres.PostgresSchema;
@@ -169,6 +170,26 @@ class PostgresConnectionsTest {
       }
     }
     eventually("the server finds the silent connections closed", () -> connections() == 2);
+  }
+
+  @Test
+  void healthReportsAServerThatAcceptsNoLoginWhileTheCallsWaitForIt() throws Exception {
+    long postmaster =
+        number("SELECT split_part(pg_read_file('postmaster.pid'), E'\\n', 1)::bigint");
+    Future<Long> waiting;
+    signal("STOP", postmaster);
+    try {
+      Member member = start(new PostgresAgreement(database()));
+      waiting = member.data().getCounter("c").compose(Counter::incrementAndGet);
+
+      eventually(
+          "health reports the outage",
+          () -> DataProblems.in(member.stats()).toString().contains("does not respond"));
+    } finally {
+      signal("CONT", postmaster);
+    }
+
+    assertThat(await(waiting)).isEqualTo(1);
   }
 
   @ParameterizedTest
