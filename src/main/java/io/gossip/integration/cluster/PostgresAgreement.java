@@ -44,7 +44,7 @@ public final class PostgresAgreement implements Agreement {
    * Opens connections of its own, on its own threads, and closes them when the node leaves. They
    * follow the host name to a new primary, even if the old one has gone silent.
    *
-   * @param database is copied. The paths in its TLS options refer to the file system
+   * @param database is copied
    * @since 0.9.0
    */
   public PostgresAgreement(PgConnectOptions database) {

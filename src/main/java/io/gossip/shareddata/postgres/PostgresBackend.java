@@ -26,7 +26,8 @@ public final class PostgresBackend {
   private static final long LEAVE_MILLIS = 2_500;
 
   private static final long CLOSE_MILLIS = 250;
-  private static final String MISCONFIGURED = "this member cannot use PostgreSQL with its settings";
+  private static final String MISCONFIGURED =
+      "this member cannot use PostgreSQL with its settings; its log names the cause";
 
   /** Where the connections come from. */
   public sealed interface Source {}
@@ -64,7 +65,7 @@ public final class PostgresBackend {
           case Pooled(Pool pool) -> new ApplicationPool(pool, thread);
           case Direct direct ->
               new OwnConnections(
-                  new Sockets(direct.database()),
+                  new Sockets(direct.database(), vertx),
                   transactions,
                   thread,
                   direct.maxConnections(),

@@ -6,6 +6,9 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
+import io.vertx.core.net.ClientSSLOptions;
+import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.net.TrustOptions;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.SqlConnection;
@@ -23,13 +26,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sockets {
   private final PgConnectOptions database;
+  private final Vertx application;
   private final Set<Future<Void>> closing = ConcurrentHashMap.newKeySet();
   private @Nullable Vertx instance;
 
   /** A connection from its first packet on. */
   record Socket(Future<String> deployment, Future<SqlConnection> connection) {}
 
-  Sockets(PgConnectOptions database) {
+  Sockets(PgConnectOptions database, Vertx application) {
+    this.application = application;
     this.database = database;
   }
 
@@ -55,17 +60,42 @@ final class Sockets {
 
   Socket open() {
     Vertx vertx = vertx();
+    Future<PgConnectOptions> options = withTlsFiles();
     Promise<SqlConnection> connected = Promise.promise();
     Future<String> deployment =
         vertx.deployVerticle(
             _ -> {
               // A failure also reaches the statements. Without a handler, the client prints it.
-              PgConnection.connect(vertx, database)
+              options
+                  .compose(read -> PgConnection.connect(vertx, read))
                   .<SqlConnection>map(connection -> connection.exceptionHandler(_ -> {}))
                   .onComplete(connected);
               return Future.succeededFuture();
             });
     return new Socket(deployment.onFailure(connected::tryFail), connected.future());
+  }
+
+  /**
+   * Reads the current certificates. Only the application's instance finds them on the class path,
+   * and the client would wait forever instead of reporting a missing file.
+   */
+  private Future<PgConnectOptions> withTlsFiles() {
+    PgConnectOptions options = new PgConnectOptions(database);
+    ClientSSLOptions tls = options.getSslOptions();
+    try {
+      if (tls != null && tls.getTrustOptions() != null) {
+        tls.setTrustOptions(
+            TrustOptions.wrap(tls.getTrustOptions().getTrustManagerFactory(application)));
+      }
+      if (tls != null && tls.getKeyCertOptions() != null) {
+        tls.setKeyCertOptions(
+            KeyCertOptions.wrap(tls.getKeyCertOptions().getKeyManagerFactory(application)));
+      }
+      return Future.succeededFuture(options);
+    } catch (Exception e) {
+      return Future.failedFuture(
+          new IllegalArgumentException("cannot read its TLS files: " + e.getMessage(), e));
+    }
   }
 
   void close(Socket socket) {

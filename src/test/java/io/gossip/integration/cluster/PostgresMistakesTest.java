@@ -15,10 +15,13 @@ import io.gossip.shareddata.postgres.PostgresSchema;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.ClientSSLOptions;
+import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.pgclient.SslMode;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -183,6 +186,18 @@ class PostgresMistakesTest {
 
     assertThat(member.increment()).isEqualTo(await(counter.get()));
     awaitRecovery(member);
+  }
+
+  @Test
+  void aMissingCertificateIsNamed() throws Exception {
+    var trust = new PemTrustOptions().addCertPath("absent.pem");
+    PgConnectOptions database =
+        POSTGRES
+            .database()
+            .setSslMode(SslMode.VERIFY_CA)
+            .setSslOptions(new ClientSSLOptions().setTrustOptions(trust));
+
+    assertThat(awaitProblem(start(database, false)).text()).contains("TLS", "absent.pem");
   }
 
   @Test
