@@ -34,9 +34,12 @@ final class PostgresDatabase {
       LoggerFactory.getLogger("io.gossip.integration.cluster.GossipClusterManager");
   private static final long RETRY_MILLIS = 100;
 
-  /** What may wait during an outage. A call takes this much heap apart from its data. */
+  /** What may wait during an outage, as with Raft. */
+  private static final int MAX_WAITING_CALLS = 50_000;
+
   private static final long MAX_WAITING_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
+  /** The heap that a call takes apart from its data. */
   private static final long CALL_BYTES = 1_500;
 
   private final Connections connections;
@@ -88,10 +91,14 @@ final class PostgresDatabase {
           if (draining) {
             return Future.failedFuture(left(NOT_APPLIED));
           }
-          if (bytes + callBytes > MAX_WAITING_BYTES && obstacle(sql) != null) {
+          boolean full = calls.size() >= MAX_WAITING_CALLS || bytes + callBytes > MAX_WAITING_BYTES;
+          if (full && obstacle(sql) != null) {
             return Future.failedFuture(
                 new RejectedExecutionException(
-                    "The calls that wait for PostgreSQL take a quarter of the heap" + NOT_APPLIED));
+                    "Too many calls wait for PostgreSQL ("
+                        + MAX_WAITING_CALLS
+                        + ", or a quarter of the heap)"
+                        + NOT_APPLIED));
           }
           bytes += callBytes;
           return execute("", sql, Tuple.from(values), repeatable)
@@ -125,16 +132,18 @@ final class PostgresDatabase {
   /** See {@link Transactions#run}. */
   Future<RowSet<Row>> transaction(
       SqlConnection connection, String setup, String sql, Tuple values) {
-    return send(connection, setup, sql, values)
-        .transform(
-            response -> {
-              if (response.succeeded()) {
-                backoff.succeeded(sql);
-                return Future.succeededFuture(response.result());
-              }
-              Throwable failure = PostgresFailures.ofStatement(response.cause());
+    return observe(sql, send(connection, setup, sql, values));
+  }
+
+  /** Backs off from a step that the database refuses, until it succeeds. */
+  private <T> Future<T> observe(String step, Future<T> outcome) {
+    return outcome
+        .onSuccess(_ -> backoff.succeeded(step))
+        .recover(
+            cause -> {
+              Throwable failure = PostgresFailures.ofStatement(cause);
               if (failure instanceof Misconfigured) {
-                backoff.failed(sql, failure);
+                backoff.failed(step, failure);
               }
               return Future.failedFuture(failure);
             });
@@ -168,21 +177,15 @@ final class PostgresDatabase {
   }
 
   private Future<Void> findTables(SqlConnection connection) {
-    return PostgresSchema.ensure((setup, sql) -> send(connection, setup, sql, Tuple.tuple()))
-        .andThen(_ -> giveBack(connection))
-        .transform(
+    Future<String> found =
+        PostgresSchema.ensure((setup, sql) -> send(connection, setup, sql, Tuple.tuple()))
+            .andThen(_ -> giveBack(connection));
+    return observe(Backoff.TABLES, found)
+        .map(
             schema -> {
-              if (schema.succeeded()) {
-                LOG.info("Shared data is in the PostgreSQL schema {}", schema.result());
-                transactions.useOnly(schema.result());
-                backoff.succeeded(Backoff.TABLES);
-                return Future.succeededFuture();
-              }
-              Throwable failure = PostgresFailures.ofStatement(schema.cause());
-              if (failure instanceof Misconfigured) {
-                backoff.failed(Backoff.TABLES, failure);
-              }
-              return Future.failedFuture(failure);
+              LOG.info("Shared data is in the PostgreSQL schema {}", schema);
+              transactions.useOnly(schema);
+              return null;
             });
   }
 

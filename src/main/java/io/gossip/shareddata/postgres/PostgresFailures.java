@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies the client's failures, and translates them into the exceptions that Raft uses. */
@@ -118,9 +117,7 @@ final class PostgresFailures {
   private static String text(Throwable failure) {
     return failure instanceof Misconfigured misconfigured
         ? misconfigured.problem
-        : Cause.ofMessage(failure.getCause() instanceof SSLException tls ? tls : failure)
-            .text()
-            .replaceFirst("\\.$", "");
+        : Cause.ofMessage(failure).text().replaceFirst("\\.$", "");
   }
 
   private static boolean hasState(Throwable failure, String... prefixes) {

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -109,7 +109,7 @@ class PostgresConnectionsTest {
   }
 
   private static Future<?> increments(Counter counter, int count) {
-    return Future.all(IntStream.range(0, count).mapToObj(_ -> counter.incrementAndGet()).toList());
+    return Future.all(Stream.generate(counter::incrementAndGet).limit(count).toList());
   }
 
   private static void signal(String name, long process) throws Exception {
@@ -331,6 +331,26 @@ class PostgresConnectionsTest {
           () ->
               Thread.getAllStackTraces().keySet().stream()
                   .noneMatch(thread -> thread.getName().startsWith("gossip-postgres")));
+    } finally {
+      POSTGRES.start();
+    }
+  }
+
+  @Test
+  void limitsTheCallsThatWaitInAnOutage() throws Exception {
+    Member member = start(new PostgresAgreement(database()));
+    Counter counter = await(member.data().getCounter("c"));
+    POSTGRES.stop();
+    try {
+      assertThatThrownBy(() -> await(member.data().getLockWithTimeout("job", 1_000)))
+          .hasStackTraceContaining("Connection refused");
+
+      List<Future<Long>> calls = Stream.generate(counter::get).limit(50_001).toList();
+
+      assertThatThrownBy(() -> await(calls.getLast()))
+          .isInstanceOf(RejectedExecutionException.class);
+      assertThat(calls.subList(0, 49_000)).noneMatch(Future::isComplete);
+      member.close();
     } finally {
       POSTGRES.start();
     }
