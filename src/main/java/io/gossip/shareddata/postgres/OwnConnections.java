@@ -32,8 +32,8 @@ final class OwnConnections implements Connections {
   private static final long SILENCE_MILLIS = 3_000;
   private static final long CHECK_MILLIS = 500;
 
-  /** Load balancers and NAT gateways forget a connection that is idle for a few minutes. */
-  private static final long IDLE_MILLIS = 120_000;
+  /** An idle connection is tested this often, so that no write is the first to find it dead. */
+  private static final long IDLE_MILLIS = 5_000;
 
   /** Differs between the servers of a replicated database, unlike its system identifier. */
   private static final String SERVER =
@@ -49,7 +49,7 @@ final class OwnConnections implements Connections {
   private final Deque<Link> idle = new ArrayDeque<>();
   private final SequencedSet<Promise<SqlConnection>> waiting = new LinkedHashSet<>();
 
-  /** The server that the latest connection has reached. */
+  /** The server that was identified last. */
   private String server = "";
 
   private long openedAt;
@@ -160,12 +160,7 @@ final class OwnConnections implements Connections {
     lending = true;
     try {
       while (!waiting.isEmpty() && !idle.isEmpty()) {
-        Link link = idle.pop();
-        if (link.millisSinceSent() < IDLE_MILLIS) {
-          waiting.removeFirst().complete(link.connection);
-        } else {
-          close(link, "it was idle");
-        }
+        waiting.removeFirst().complete(idle.pop().connection);
       }
       while (links.size() < maxConnections
           && waiting.size() > count(Link::isOpening)
@@ -199,21 +194,33 @@ final class OwnConnections implements Connections {
 
   private void opened(Link link, SqlConnection connection, String reached) {
     link.connection = connection;
-    link.server = reached;
-    server = reached;
     connection.closeHandler(_ -> thread.execute(() -> closedByServer(link)));
     for (Link other : List.copyOf(links)) {
-      // While this one connected, the others may have lost their route or their server.
-      boolean older = link.sentAt - other.sentAt >= SILENCE_MILLIS;
-      if (idle.contains(other)
-          ? older || !other.server.equals(server)
-          : older && other.isOpening()) {
+      if (other.isOpening() && link.sentAt - other.sentAt >= SILENCE_MILLIS) {
         other.response = null;
-        close(other, "a later connection has replaced it");
+        close(other, "a later login has overtaken it");
       }
     }
-    closeSilent();
+    identified(link, reached);
     giveBack(connection);
+  }
+
+  private void test(Link link) {
+    SqlConnection connection = Objects.requireNonNull(link.connection);
+    idle.remove(link);
+    await(link, () -> identify(connection))
+        .onSuccess(reached -> identified(link, reached))
+        .onComplete(_ -> giveBack(connection));
+  }
+
+  private void identified(Link link, String reached) {
+    link.server = reached;
+    server = reached;
+    idle.stream()
+        .filter(other -> !other.server.equals(reached))
+        .toList()
+        .forEach(other -> close(other, "its server has been replaced"));
+    closeSilent();
   }
 
   private void failed(Link link, Throwable failure) {
@@ -275,15 +282,18 @@ final class OwnConnections implements Connections {
     checking = false;
     closeSilent();
     if (count(link -> link.isOpening() && link.isSilent()) > 0 && !canServe()) {
-      // The calls then wait as in any other outage, which health reports. The login may yet
-      // succeed.
+      // The calls then wait as in any other outage, which health reports.
       refuseWaiting(new IOException("the server does not respond"));
     }
     lend();
     if (count(Link::isSilent) > 0 && PostgresThread.now() - openedAt >= SILENCE_MILLIS) {
       open();
     }
-    if (count(link -> link.response != null) > 0) {
+    idle.stream()
+        .filter(link -> link.millisSinceSent() >= IDLE_MILLIS)
+        .toList()
+        .forEach(this::test);
+    if (!links.isEmpty()) {
       scheduleCheck();
     }
   }

@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 
 /**
- * Four members that use PostgreSQL. Two each have four writers, hold a lock throughout and offer a
- * singleton. The third writes with a short timeout, and the fourth only reads.
+ * Five members that use PostgreSQL. Two each have four writers, hold a lock throughout and offer a
+ * singleton. The third writes with a short timeout, the fourth only reads, and the fifth is idle.
  */
 final class FailoverLoad {
   static final long LEASE_MILLIS = 60_000;
@@ -43,6 +43,7 @@ final class FailoverLoad {
   private final CallHistory history;
   private final DataMembers members = new DataMembers();
   private final List<RecordingCaller> callers = new ArrayList<>();
+  private Member idle;
 
   FailoverLoad(PgConnectOptions database, Connections connections, CallHistory history) {
     this.database = database;
@@ -66,6 +67,7 @@ final class FailoverLoad {
     callers.add(new RecordingCaller("appender", Role.APPENDER, impatient.data(), history));
     Member reader = startMember(agreement -> agreement);
     callers.add(new RecordingCaller("reader", Role.READER, reader.data(), history));
+    idle = startMember(agreement -> agreement);
     callers.forEach(RecordingCaller::start);
   }
 
@@ -100,6 +102,11 @@ final class FailoverLoad {
         return Future.succeededFuture();
       }
     };
+  }
+
+  /** Makes the first call of the member that has only connected, and returns its count. */
+  long incrementOnIdleMember() throws Exception {
+    return idle.increment();
   }
 
   void stop() throws Exception {

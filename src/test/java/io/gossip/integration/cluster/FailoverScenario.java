@@ -74,6 +74,8 @@ final class FailoverScenario {
     if (recovered) {
       softly.check(() -> awaitRenewals(movedInDatabase));
       checkSingleton(movedAt);
+      Thread.sleep(RECOVERY.minusNanos(history.now() - movedAt));
+      softly.check(() -> softly.assertThat(load.incrementOnIdleMember()).isEqualTo(1));
     }
     load.stop();
     if (recovered) {
