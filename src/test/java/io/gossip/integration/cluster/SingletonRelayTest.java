@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.client.GossipClient;
+import io.gossip.client.NotExclusive;
 import io.gossip.client.SingletonDeployment;
 import io.gossip.integration.cluster.ShutdownFixture.Service;
 import io.gossip.member.MemberState;
@@ -120,7 +121,10 @@ class SingletonRelayTest {
 
   @Test
   void aSingletonStopsBeforeThePeerThatTookOverItsAddressLeaves() throws Exception {
-    SingletonDeployment offer = offer(clustered);
+    // The second peer has no shared data, so it would refuse an exclusive singleton.
+    GossipClient client = GossipClient.create(clustered);
+    SingletonDeployment offer =
+        await(client.singleton("billing", () -> service, NotExclusive.singleton()));
     awaitRunning(clustered, offer);
 
     await(clustered.deployVerticle(new GossipVerticle(LoopbackPeers.options("second"))));
