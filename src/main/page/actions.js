@@ -10,11 +10,11 @@ import { addressOf } from "./filter.js";
 import { LANGUAGE } from "./language.js";
 import { Mark } from "./marks.js";
 import { Name as Shown } from "./names.js";
+import { VoterWarning } from "./recovery.js";
 import { post } from "./requests.js";
 import { KeyRotation } from "./rotation.js";
 import { base64 } from "./session.js";
 import { Ago, exact, peerNow, span, timeOfDay } from "./time.js";
-import { quorumLoss } from "./voting.js";
 
 const MINUTE = 60_000;
 const AWAY = [[5 * MINUTE, "5 minutes"], [15 * MINUTE, "15 minutes"], [60 * MINUTE, "1 hour"], [240 * MINUTE, "4 hours"], [1440 * MINUTE, "1 day"], [10_080 * MINUTE, "7 days"]];
@@ -173,10 +173,6 @@ function StateOf(name) {
 const Objection = (name) => ["alive", "suspect", "leaving"].includes(members.value.get(name)?.state)
   ? P("This member has ", h("strong", "not failed"), ". If it is running, it will refute this and remain in the cluster.") : null;
 
-const VoterWarning = (name) => quorumLoss()?.missing.includes(name) && !quorumLoss().durable
-  ? P("It is a Raft voter and the quorum is lost, so this can start a recovery. ", h("strong", "The latest writes may be lost"),
-    ". If it is still running behind a network partition, recovery causes a split brain.") : null;
-
 export const ForceLeave = {
   id: "force-leave",
   forOwner: true,
@@ -209,24 +205,6 @@ export const Prune = {
   verb: ({ name }) => `Remove ${name}`,
   run: ({ name }) => post("force-leave", { name, prune: true }),
   result: ({ name }) => P("The request to remove ", Name(name), " was broadcast."),
-};
-
-export const Recover = {
-  id: "recover",
-  forOwner: true,
-  label: "Recover from quorum loss",
-  about: "Continue maps, locks and counters from the most advanced reachable copy.",
-  danger: true,
-  start: () => ({ missing: quorumLoss()?.missing ?? [] }),
-  effect: ({ missing }) => [
-    P("Maps, locks and counters continue from the most advanced reachable copy, or start empty if there is none."),
-    P(h("strong", "The latest writes may be lost"), ", even if they were acknowledged. This cannot be undone."),
-    !missing.length ? null : P("Make sure that these voters are stopped: ", ...missing.flatMap((name, i) => [i ? ", " : "", Name(name)]),
-      ". If they are running behind a network partition, recovery causes a ", h("strong", "split brain"), ": both sides accept writes and grant the same locks."),
-  ],
-  verb: "Recover",
-  run: () => post("recover", {}),
-  result: (values, { message }) => P(`${message}.`),
 };
 
 export const UserEvent = {

@@ -1,6 +1,6 @@
 // Presents the health result of the server. The rules are in the Java package io.gossip.health.
 import { computed, h, onMounted } from "./lib/vue.js";
-import { ForceLeave, Join, Recover } from "./actions.js";
+import { ForceLeave, Join } from "./actions.js";
 import { causeOf } from "./causes.js";
 import { cluster, events, members } from "./cluster.js";
 import { act } from "./dialog.js";
@@ -13,6 +13,7 @@ import { machine } from "./machine.js";
 import { Mark } from "./marks.js";
 import { tagsText, visible } from "./names.js";
 import { prose } from "./prose.js";
+import { Recover } from "./recovery.js";
 import { signals } from "./signals.js";
 import { askSession, refusalOf } from "./session.js";
 import { Ago, clock, exact, peerNow, shortTime } from "./time.js";

@@ -1,13 +1,14 @@
 // @ts-nocheck
 // The actions as a menu, and those of one member on its page. Nothing is offered that would be refused.
 import { h } from "./lib/vue.js";
-import { Away, ForceLeave, Join, Keys, Leave, Prune, Recover, Rejoin, Tags, UserEvent } from "./actions.js";
+import { Away, ForceLeave, Join, Keys, Leave, Prune, Rejoin, Tags, UserEvent } from "./actions.js";
 import { self } from "./cluster.js";
 import { act } from "./dialog.js";
 import { Login, logout, Unlock } from "./login.js";
 import { Menu } from "./menu.js";
 import { lostTogether } from "./outage.js";
 import { Query } from "./query.js";
+import { Recover } from "./recovery.js";
 import { SetKey } from "./shared.js";
 import { askSession, locked, refusalOf, session } from "./session.js";
 import { recoverable } from "./voting.js";
