@@ -1,6 +1,7 @@
 // Reads from the member that the page follows, and sends actions to it.
 import { acting, deliver, demandsLogin, Refused, Unreachable } from "./delivery.js";
 import { followed, memberChosen } from "./followed.js";
+import { parseExactly } from "./json.js";
 import { askSession, giveUp, LOGIN_ENDED, withPatience, withToken } from "./session.js";
 import { readEvents } from "./sse.js";
 
@@ -35,6 +36,12 @@ async function request(target, path, options) {
   throw new Refused(response.status, loginEnded && response.status !== 403 ? LOGIN_ENDED : problem.detail ?? `The server returned status ${response.status}.`);
 }
 
+/**
+ * Responses about shared state contain the application's values, which must keep their digits.
+ * @type {(path: string, response: Response) => Promise<any>}
+ */
+const bodyOf = (path, response) => /^state\b/.test(path) ? response.text().then(parseExactly) : response.json();
+
 /** @type {(member: Responder, path: string) => Promise<Response>} */
 export const readFrom = (member, path) => withPatience((/** @type {AbortSignal} */ signal) => request(member, path, { headers: { accept: JSON_TYPE }, signal }));
 
@@ -49,7 +56,7 @@ export async function get(path) {
     await memberChosen;
   }
   const { changes } = followed;
-  const body = readFrom(followed, path).then((response) => response.json());
+  const body = readFrom(followed, path).then((response) => bodyOf(path, response));
   await body.catch(() => null);
   return changes === followed.changes ? body : get(path);
 }
@@ -75,7 +82,7 @@ const action = (body, accept) => ({ method: "POST", headers: { "content-type": J
 
 /** @type {(path: string, body?: object, member?: Responder) => Promise<any>} */
 export const post = (path, body = {}, member = followed) =>
-  acting(() => request(member, path, action(body, JSON_TYPE)).then((response) => response.json().catch(() => ({}))));
+  acting(() => request(member, path, action(body, JSON_TYPE)).then((response) => bodyOf(path, response).catch(() => ({}))));
 
 /**
  * Passes the events of a streamed response to the listener, and resolves with the body of `done`.

@@ -5,6 +5,7 @@ import { cluster, members, self } from "./cluster.js";
 import { act } from "./dialog.js";
 import { Export } from "./exports.js";
 import { Choose, Lines, Text } from "./fields.js";
+import { valueOrText } from "./json.js";
 import { LANGUAGE } from "./language.js";
 import { visible } from "./names.js";
 import { post } from "./requests.js";
@@ -29,20 +30,6 @@ const others = () => {
   return `${n.toLocaleString(LANGUAGE)} other member${n === 1 ? "" : "s"}`;
 };
 
-/** What is no JSON is a text; so is a number that would be sent as null, such as the commit 12e4567. */
-function valueOf({ value }) {
-  try {
-    let overflows = false;
-    const json = JSON.parse(value, (_, part) => {
-      overflows ||= part === Infinity || part === -Infinity;
-      return part;
-    });
-    return overflows ? value : json;
-  } catch {
-    return value;
-  }
-}
-
 const noted = (answer) => {
   written.value += 1;
   return answer;
@@ -53,7 +40,7 @@ const textOf = (value) => typeof value === "string" ? value : JSON.stringify(val
 /** Text that would be read as other JSON keeps its quotes. */
 function editable(value) {
   const text = textOf(value);
-  return typeof value === "string" && valueOf({ value: text }) !== value ? JSON.stringify(value) : text;
+  return typeof value === "string" && valueOrText(text) !== value ? JSON.stringify(value) : text;
 }
 
 export const SetKey = {
@@ -75,7 +62,7 @@ export const SetKey = {
     : isInternal(key.trim()) ? `The prefix "${internalPrefixOf(key.trim())}" is reserved for internal keys.`
       : value.trim() ? "" : "Enter a value. Use \"\" for an empty string.",
   effect: (values) => {
-    const value = valueOf(values);
+    const value = valueOrText(values.value);
     const { key, channel, before } = values;
     return [
       P(Key(key.trim()), " will be set to ", typeof value === "string" ? "the string " : "", h("code", JSON.stringify(value)), ` and replicated to ${others()}`,
@@ -87,7 +74,7 @@ export const SetKey = {
   verb: ({ key }) => `Set ${key.trim()}`,
   run: (values) => post("state/set", {
     key: values.key.trim(),
-    value: valueOf(values),
+    value: valueOrText(values.value),
     ...Number(values.millis) ? { ttlMillis: Number(values.millis) } : {},
     ...values.channel.trim() ? { channel: values.channel.trim() } : {},
   }).then(noted),

@@ -10,6 +10,7 @@ import io.gossip.member.StateVersion;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /** Converts shared state entries to and from their event bus format ({@code schema/state.json}). */
 public final class StateJson {
@@ -20,7 +21,7 @@ public final class StateJson {
     if (entry.gone()) {
       json.put("deleted", true);
     } else {
-      json.put("value", value(entry.value()));
+      json.put("value", value(entry.value(), UserJson::exactValue));
     }
     json.put("version", encode(entry.version())).put("since", entry.since());
     entry.expiresAt().ifPresent(at -> json.put("expiresAt", at));
@@ -65,11 +66,15 @@ public final class StateJson {
    * string.
    */
   public static Object value(Bytes bytes) {
+    return value(bytes, UserJson::value);
+  }
+
+  private static Object value(Bytes bytes, Function<Bytes, Object> parser) {
     if (JsonDepth.of(bytes) > MAX_SHOWN_DEPTH) {
       return bytes.text();
     }
     try {
-      return UserJson.value(bytes);
+      return parser.apply(bytes);
     } catch (DecodeException e) {
       return bytes.text();
     }

@@ -76,7 +76,7 @@ final class MonitorCommand implements Callable<Integer> {
         if (!feed.place().isEmpty()) {
           place = feed.place();
         }
-        show(said.type(), JsonFormat.object(said.data()));
+        show(said.type(), JsonFormat.exactObject(said.data()));
       } catch (DecodeException | ClassCastException e) {
         note("ignoring an invalid event from the agent: " + e.getMessage());
       }

@@ -112,7 +112,9 @@ final class StateCommand {
     @Override
     public Integer call() throws Exception {
       JsonObject body =
-          new JsonObject().put("key", key).put("value", text ? value : JsonText.valueOrText(value));
+          new JsonObject()
+              .put("key", key)
+              .put("value", text ? value : JsonText.exactValueOrText(value));
       if (ttl != null) {
         body.put("ttlMillis", ttl.toMillis());
       }

@@ -1,8 +1,8 @@
 package io.gossip.client;
 
-import io.gossip.bus.StateJson;
 import io.gossip.crdt.Part;
 import io.gossip.crdt.ValueType;
+import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.vertx.core.Future;
@@ -74,6 +74,6 @@ final class SharedKey<V extends Part<V>> {
   private Future<Void> write(Change<V> change, V value, MemberList list) {
     String self = list.members().stream().filter(Member::self).findFirst().orElseThrow().name();
     Bytes part = change.apply(value, self, list.run()).encode(self);
-    return state.set(key, StateJson.value(part)).mapEmpty();
+    return state.set(key, UserJson.exactValue(part)).mapEmpty();
   }
 }

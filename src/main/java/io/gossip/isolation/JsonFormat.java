@@ -95,6 +95,11 @@ public final class JsonFormat {
     return expect(JsonObject.class, value(parser(bytes.toArray())));
   }
 
+  /** Reads an object that may contain the application's values; see {@link ExactNumbers}. */
+  public static JsonObject exactObject(String text) {
+    return expect(JsonObject.class, value(new ExactNumbers(parser(text))));
+  }
+
   public static @Nullable Object value(String text) {
     return value(parser(text));
   }

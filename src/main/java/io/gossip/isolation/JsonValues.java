@@ -89,6 +89,7 @@ final class JsonValues {
       case Integer _, Long _, Short _, Byte _ -> out.writeNumber(((Number) value).longValue());
       case Double number -> out.writeNumber(number);
       case Float number -> out.writeNumber(number);
+      case ExactNumbers.Literal number -> out.writeNumber(number.text());
       case JsonObject object -> write(object.getMap(), out, others);
       case JsonArray array -> write(array.getList(), out, others);
       case Map<?, ?> map when hasStringKeys(map) -> {

@@ -62,6 +62,11 @@ public final class UserJson {
     return read(JsonFormat.parser(json.toArray()));
   }
 
+  /** Reads a value that will be written again; see {@link ExactNumbers}. */
+  public static @Nullable Object exactValue(Bytes json) {
+    return read(new ExactNumbers(JsonFormat.parser(json.toArray())));
+  }
+
   private static @Nullable Object read(JsonParser parser) {
     return JsonFormat.value(new Fractions(parser));
   }

@@ -37,7 +37,7 @@ public final class TransientKeys {
 
   /** Marks a JSON object as transient, and as written by a run. */
   public static Bytes mark(Bytes object, String run) {
-    JsonObject json = (JsonObject) Objects.requireNonNull(UserJson.value(object));
+    JsonObject json = (JsonObject) Objects.requireNonNull(UserJson.exactValue(object));
     return UserJson.bytes(json.put(FIELD, true).put(RUN, run));
   }
 
@@ -54,7 +54,7 @@ public final class TransientKeys {
     if (run(entry).isEmpty()) {
       return entry.value();
     }
-    JsonObject json = (JsonObject) Objects.requireNonNull(UserJson.value(entry.value()));
+    JsonObject json = (JsonObject) Objects.requireNonNull(UserJson.exactValue(entry.value()));
     json.remove(RUN);
     return UserJson.bytes(json);
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import io.gossip.isolation.ExactNumbers;
 import io.gossip.isolation.JsonFormat;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -41,7 +42,12 @@ public final class JsonText {
    * @throws IllegalArgumentException with the line, the column and the cause
    */
   public static JsonObject object(String text) {
-    return read(text, JsonObject.class, "object");
+    return read(text, JsonFormat.parser(text), JsonObject.class, "object");
+  }
+
+  /** Like {@link #object}, but numbers keep their digits; see {@link ExactNumbers}. */
+  public static JsonObject exactObject(String text) {
+    return read(text, new ExactNumbers(JsonFormat.parser(text)), JsonObject.class, "object");
   }
 
   /** Reads an object of at most {@link #MAX_VALUES} values. */
@@ -57,13 +63,22 @@ public final class JsonText {
    */
   public static JsonArray array(String text) {
     checkSize(text);
-    return read(text, JsonArray.class, "array");
+    return read(text, JsonFormat.parser(text), JsonArray.class, "array");
   }
 
   /** Parses JSON, falling back to a string, for example for the commit 12e4567. */
   public static @Nullable Object valueOrText(String typed) {
+    return valueOrText(typed, JsonFormat.parser(typed));
+  }
+
+  /** Like {@link #valueOrText(String)}, but numbers keep their digits. */
+  public static @Nullable Object exactValueOrText(String typed) {
+    return valueOrText(typed, new ExactNumbers(JsonFormat.parser(typed)));
+  }
+
+  private static @Nullable Object valueOrText(String typed, JsonParser parser) {
     try {
-      Object value = JsonFormat.value(typed);
+      Object value = JsonFormat.value(parser);
       return overflows(value) ? typed : value;
     } catch (DecodeException e) {
       return typed;
@@ -135,8 +150,8 @@ public final class JsonText {
     return value instanceof Double number && number.isInfinite();
   }
 
-  private static <T> T read(String text, Class<T> type, String kind) {
-    Object value = read(text);
+  private static <T> T read(String text, JsonParser parser, Class<T> type, String kind) {
+    Object value = read(text, parser);
     if (overflows(value)) {
       throw new IllegalArgumentException(
           "a number with a fraction or an exponent must be between -1.79e308 and 1.79e308");
@@ -148,11 +163,10 @@ public final class JsonText {
         "must be a JSON " + kind + ", was " + OptionRule.shown(described(value)));
   }
 
-  private static @Nullable Object read(String text) {
+  private static @Nullable Object read(String text, JsonParser parser) {
     if (text.isBlank()) {
       throw new IllegalArgumentException("is empty");
     }
-    JsonParser parser = JsonFormat.parser(text);
     parser.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
     try {
       return JsonFormat.value(parser);

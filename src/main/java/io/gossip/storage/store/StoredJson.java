@@ -1,7 +1,6 @@
 package io.gossip.storage.store;
 
 import io.gossip.isolation.JsonFormat;
-import io.gossip.isolation.UserJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -66,7 +65,7 @@ public final class StoredJson {
 
   /** Returns the record as the default mapper would have written it. */
   public static JsonObject parse(String text) {
-    JsonObject record = UserJson.object(text);
+    JsonObject record = JsonFormat.exactObject(text);
     normalize("", record);
     return record;
   }

@@ -21,7 +21,7 @@ public final class AuditedCommands {
       return new JsonObject();
     }
     try {
-      JsonObject body = JsonText.object(TextFile.decode(sent.getBytes()));
+      JsonObject body = JsonText.exactObject(TextFile.decode(sent.getBytes()));
       Audit.about(rc, body);
       return body;
     } catch (IllegalArgumentException e) {
