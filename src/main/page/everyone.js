@@ -2,7 +2,7 @@
 import { computed, h, onMounted, shallowRef } from "./lib/vue.js";
 import { cluster, total } from "./cluster.js";
 import { drift, settingsOf } from "./drift.js";
-import { Export } from "./exports.js";
+import { columnsFor, Export } from "./exports.js";
 import { whileLookedAt } from "./feed.js";
 import { rows } from "./filter.js";
 import { onMemberChange } from "./followed.js";
@@ -84,11 +84,14 @@ function Row(member) {
   ]);
 }
 
+const SAVED = ["member", "version"];
+const keyColumns = () => columnsFor(shared.value.keys, SAVED, "state.");
+
 export const SaveShared = () => h(Export, {
   table: "shared-state",
-  columns: () => ["member", "version", ...shared.value.keys],
-  rows: () => rows.value.map((member) => ({
-    member: member.name, version: member.version, ...Object.fromEntries(shared.value.keys.map((key) => [key, shared.value.of.get(member.name)?.get(key)?.value])),
+  columns: () => [...SAVED, ...keyColumns()],
+  rows: () => rows.value.map(({ name, version }) => ({
+    member: name, version, ...Object.fromEntries(keyColumns().map((column, i) => [column, shared.value.of.get(name)?.get(shared.value.keys[i])?.value])),
   })),
 });
 

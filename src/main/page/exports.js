@@ -5,19 +5,26 @@ import { self } from "./cluster.js";
 import { Menu } from "./menu.js";
 import { peerNow } from "./time.js";
 
-const FORMULA = /^[\s]*[=+\-@\t\r]/;
+/** Where a spreadsheet may begin a cell with a formula. In some locales, it splits at semicolons or tabs, and then misses the quotes. */
+const FORMULA = /^(?=\s*[=+\-@\t\r])|(?<=[;\t\r\n])(?=[ "]*[=+\-@])/g;
 
-/**
- * One field of a CSV file (RFC 4180). Names and tags are written by other members: what a
- * spreadsheet would run as a formula gets an apostrophe in front. Numbers are what they are.
- */
+/** One field of a CSV file (RFC 4180). Other members write names, tags and values, so an apostrophe goes before each formula. */
 export function csvField(value) {
   if (value == null) {
     return "";
   }
   const text = typeof value === "object" ? JSON.stringify(value) : String(value);
-  const safe = typeof value === "string" && FORMULA.test(text) ? `'${text}` : text;
-  return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+  const safe = typeof value === "number" || JSON.isRawJSON(value) ? text : text.replace(FORMULA, "'");
+  return /[",;\t\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+}
+
+/**
+ * Returns a column for each of the names that users have chosen. A name that one of the `fixed` columns has gets the prefix.
+ * @type {(names: string[], fixed: string[], prefix: string) => string[]}
+ */
+export function columnsFor(names, fixed, prefix) {
+  const unused = (column) => names.includes(column) ? unused(prefix + column) : column;
+  return names.map((name) => fixed.includes(name) ? unused(prefix + name) : name);
 }
 
 /** `rows` are objects with one value for each column; the mark in front tells Excel that it is UTF-8. */

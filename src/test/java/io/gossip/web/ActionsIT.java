@@ -104,7 +104,7 @@ class ActionsIT extends Operator {
           asked.fulfill(new Route.FulfillOptions().setPath(folder.resolve(file)));
         });
     assertEquals(
-        List.of("'=1+2", "'-2", "'@SUM(A1)", "a", "'\t=b", "-2", "\"x\"\"y,\"", ""),
+        List.of("'=1+2", "'-2", "'@SUM(A1)", "a", "\"'\t'=b\"", "-2", "\"x\"\"y,\"", ""),
         look.page.evaluate(
             "async () => { const { csvField } = await import('./modules/exports.js');"
                 + " return ['=1+2', '-2', '@SUM(A1)', 'a', '\\t=b', -2, 'x\"y,', null]"
