@@ -340,7 +340,7 @@ public final class Swim {
    */
   public void setMeta(long now, Bytes meta, Effects out) {
     if (meta.length() > Plausibility.MAX_META_BYTES) {
-      throw new LimitExceeded("metadata", meta.length(), Plausibility.MAX_META_BYTES);
+      throw new LimitExceeded("tags", meta.length(), Plausibility.MAX_META_BYTES);
     }
     Entry own = core.self().entry();
     if (!meta.equals(own.meta())) {

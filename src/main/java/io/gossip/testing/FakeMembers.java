@@ -96,7 +96,7 @@ final class FakeMembers {
   Member tags(String name, Map<String, String> tags) {
     int bytes = encodedBytes(tags);
     if (bytes > MAX_TAG_BYTES) {
-      throw new LimitExceeded("metadata", bytes, MAX_TAG_BYTES);
+      throw new LimitExceeded("tags", bytes, MAX_TAG_BYTES);
     }
     Member old = get(name);
     if (old.tags().equals(tags)) {
