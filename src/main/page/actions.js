@@ -10,6 +10,7 @@ import { addressOf } from "./filter.js";
 import { LANGUAGE } from "./language.js";
 import { Mark } from "./marks.js";
 import { Name as Shown } from "./names.js";
+import { DONE, FAILED, PARTLY_DONE, SENT } from "./outcome.js";
 import { VoterWarning } from "./recovery.js";
 import { post } from "./requests.js";
 import { KeyRotation } from "./rotation.js";
@@ -43,6 +44,7 @@ export const Join = {
   verb: "Join",
   waiting: "Contacting the addresses…",
   run: (values) => post("join", { addresses: addressesOf(values) }),
+  outcome: ({ joined, results }) => joined === results.length ? DONE : joined ? PARTLY_DONE : FAILED,
   result: (values, { joined, results }) => [
     P(joined ? `Joined through ${joined} of ${results.length} ${results.length === 1 ? "address" : "addresses"}.` : "Could not join through any address."),
     h("ul", { class: "outcomes" }, results.map(({ address, ok, error }) => h("li", { key: address }, [
@@ -94,7 +96,7 @@ export const Away = {
   label: "Announce maintenance",
   about: "Hand over this peer's keys, and suppress membership alerts while it is down for planned work.",
   start: () => ({ millis: awayUntil() ? 0 : 15 * MINUTE }),
-  fields: (values) => Choose(values, "millis", "Duration", [...awayUntil() ? [[0, "End now"]] : [], ...AWAY],
+  fields: (values) => Choose(values, "millis", "Duration", [...awayUntil() || !Number(values.millis) ? [[0, "End now"]] : [], ...AWAY],
     { help: awayUntil() ? `Maintenance is active until ${timeOfDay(awayUntil())}.` : "Maintenance ends after this time or when the peer restarts." }),
   effect: ({ millis }) => Number(millis)
     ? [P(Name(me()), " will be in maintenance until ", h("strong", { title: exact(peerNow() + Number(millis)) }, timeOfDay(peerNow() + Number(millis))), ` (${span(Number(millis))}).`),
@@ -106,23 +108,30 @@ export const Away = {
   result: ({ millis }) => P(Number(millis) ? `Maintenance announced for ${span(Number(millis))}.` : "Maintenance ended."),
 };
 
-const tagsOf = ({ tags }) => Object.fromEntries(tags.filter(({ key }) => key.trim()).map(({ key, value }) => [key.trim(), value]));
+const tagsOf = ({ tags }) => new Map(tags.filter(({ key }) => key.trim()).map(({ key, value }) => [key.trim(), value]));
 
 /** Compares with the tags that the form began with, so that what the application has changed meanwhile is kept. */
 function changesOf(values) {
-  const { before } = values;
+  const before = new Map(Object.entries(values.before));
   const after = tagsOf(values);
-  return [...new Set([...Object.keys(before), ...Object.keys(after)])].sort()
-    .filter((key) => before[key] !== after[key])
-    .map((key) => ({ key, before: before[key], after: after[key] }));
+  return [...new Set([...before.keys(), ...after.keys()])].sort()
+    .filter((key) => before.get(key) !== after.get(key))
+    .map((key) => ({ key, after: after.get(key) }));
 }
 
-const Change = ({ key, before, after }) => h("li", { key }, [
-  h("strong", key), " ",
-  after == null ? ["is removed, was ", h("code", before)]
-    : before == null ? ["is added: ", h("code", after)]
-      : [h("code", before), " becomes ", h("code", after)],
-]);
+const TagValue = (value) => value ? h("code", value) : "(empty)";
+
+/** Describes the change from the peer's current tag, which the form may not contain. */
+function Change({ key, after }) {
+  const current = new Map(Object.entries(self.value?.tags ?? {})).get(key);
+  return h("li", { key }, [
+    h("strong", key), " ",
+    current === after ? after == null ? "is already removed" : ["stays ", TagValue(after)]
+      : after == null ? ["is removed, was ", TagValue(current)]
+        : current == null ? ["is added: ", TagValue(after)]
+          : [TagValue(current), " becomes ", TagValue(after)],
+  ]);
+}
 
 export const Tags = {
   id: "tags",
@@ -140,6 +149,7 @@ export const Tags = {
   effect: (values) => [
     P("The tags of ", Name(me()), " will change as follows. This affects applications that select members by tag."),
     h("ul", changesOf(values).map(Change)),
+    P("A restart undoes this change, unless the storage option ", h("code", "keepTags"), " is set."),
   ],
   verb: "Change tags",
   run: (values) => post("tags/update", {
@@ -156,13 +166,14 @@ const forgettable = (prune) => [...members.value.values()]
   .filter((member) => !member.self && (member.state === "failed" || prune && member.state === "left"))
   .map((member) => member.name).sort();
 
-const target = (prune) => ({ name }) => ({ name: name ?? forgettable(prune)[0] ?? "" });
+const target = (prune) => ({ name }) => ({ name: name ?? forgettable(prune)[0] ?? "", typed: !name && !forgettable(prune).length });
 
+/** The field keeps its kind while the dialog is open. */
 function Who(values, prune) {
-  const names = [...new Set([...forgettable(prune), values.name])].filter(Boolean);
-  return names.length
+  const names = [...new Set([...forgettable(prune), values.name])];
+  return !values.typed
     ? Choose(values, "name", "Member", names.map((name) => [name, `${name}, ${members.value.get(name)?.state ?? "unknown"}`]))
-    : Text(values, "name", "Member", { help: `No member has ${prune ? "failed or left" : "failed"}.` });
+    : Text(values, "name", "Member", { help: forgettable(prune).length ? "" : `No member has ${prune ? "failed or left" : "failed"}.` });
 }
 
 function StateOf(name) {
@@ -185,6 +196,7 @@ export const ForceLeave = {
   effect: ({ name }) => [P("All members will mark ", Name(name), StateOf(name), " as left."), Objection(name), VoterWarning(name)],
   verb: ({ name }) => `Mark ${name} as left`,
   run: ({ name }) => post("force-leave", { name }),
+  outcome: () => SENT,
   result: ({ name }) => P("The request to mark ", Name(name), " as left was broadcast."),
 };
 
@@ -204,6 +216,7 @@ export const Prune = {
   ],
   verb: ({ name }) => `Remove ${name}`,
   run: ({ name }) => post("force-leave", { name, prune: true }),
+  outcome: () => SENT,
   result: ({ name }) => P("The request to remove ", Name(name), " was broadcast."),
 };
 

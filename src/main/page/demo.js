@@ -4,6 +4,8 @@ import { ANY_MEMBER } from "./delivery.js";
 import { count, number } from "./figures.js";
 import { MemberLink } from "./links.js";
 import { Mark } from "./marks.js";
+import { PRESSED_ONCE } from "./once.js";
+import { explained, Overdue } from "./outcome.js";
 import { prose } from "./prose.js";
 import { post, readFrom } from "./requests.js";
 import { askSession, refusalOf } from "./session.js";
@@ -172,6 +174,7 @@ const Controls = {
     const status = shallowRef(/** @type {Status | null} */ (null));
     const choice = shallowRef("");
     const problem = shallowRef("");
+    const running = shallowRef(false);
     let acted = "";
     let asked = 0;
     let shown = 0;
@@ -205,10 +208,12 @@ const Controls = {
      */
     async function run(action, peer) {
       problem.value = "";
+      running.value = true;
       // The buttons follow the suggestion again. While it names no peer, they stay with the broken one.
       choice.value = "";
       acted = action === "add" ? "" : peer;
-      await show(post(`demo/${action}`, { peer }, ANY_MEMBER)).catch((/** @type {Error} */ failure) => { problem.value = failure.message; });
+      await show(post(`demo/${action}`, { peer }, ANY_MEMBER)).catch((/** @type {Error} */ failure) => { problem.value = explained(failure); });
+      running.value = false;
     }
 
     onMounted(() => {
@@ -234,15 +239,15 @@ const Controls = {
         type: "button",
         class: ["button", `demo-${action}`, { danger: action === "crash" }],
         // A disabled button would lose the keyboard's focus.
-        "aria-disabled": !possible || refusal !== "",
-        onClick: () => possible && !refusal && run(action, chosen.name),
+        "aria-disabled": !possible || refusal !== "" || running.value,
+        onClick: () => possible && !refusal && !running.value && run(action, chosen.name),
       }, h("span", [ACTIONS[action].label, h("span", { class: "demo-object" }, objects[action])]));
 
       const trouble = problem.value || (chosen.problem && `${chosen.name}: ${chosen.problem}`);
       return h("section", { class: "demo", "aria-label": "Demo controls" }, [
         h("div", { class: "demo-head" }, [
           h("p", { class: "demo-suggestion" }, [h("strong", "Try it: "), prose(refusal || suggestion.text)]),
-          h("div", { class: "demo-actions", role: "group", "aria-label": `Actions on ${chosen.name}` }, [
+          h("div", { ...PRESSED_ONCE, class: "demo-actions", role: "group", "aria-label": `Actions on ${chosen.name}` }, [
             ...OF_A_PEER.map((action) => Button(action, chosen.actions.includes(action))),
             Button("add", canAdd),
           ]),
@@ -250,6 +255,7 @@ const Controls = {
         h("div", { class: "demo-peers", role: "group", "aria-label": "Peer to act on" },
           peers.map((peer) => Tile(peer, peer === chosen, () => { choice.value = peer.name; }))),
         trouble ? h("p", { class: "notice", role: "alert" }, trouble) : null,
+        running.value ? h(Overdue) : null,
         Outcome(current),
       ]);
     }

@@ -4,11 +4,12 @@ import { h, nextTick, onMounted, onUnmounted, reactive, ref, shallowReactive, wa
 import { self } from "./cluster.js";
 import { linkState } from "./feed.js";
 import { Login, Unlock } from "./login.js";
-import { Mark } from "./marks.js";
+import { PRESSED_ONCE } from "./once.js";
+import { DONE, explained, Heading, outcomeOf, Overdue } from "./outcome.js";
 import { askSession, locked, session } from "./session.js";
 
 /** `step`: form, confirm, busy, done or failed. */
-const open = shallowReactive({ action: null, values: null, member: "", step: "", answer: null, problem: "", wrong: "" });
+const open = shallowReactive({ action: null, values: null, member: "", step: "", answer: null, failure: null, wrong: "" });
 
 /** The member that the open dialog names. It stays the same if the page moves to another. */
 export const actingMember = () => (open.action && open.member) || self.value?.name;
@@ -22,7 +23,7 @@ export function act(action, given = {}) {
     act(Unlock, { next: () => act(action, given) });
     return;
   }
-  Object.assign(open, { action, values: reactive({ ...action.start?.(given), ...given }), member: self.value?.name, answer: null, problem: "", wrong: "" });
+  Object.assign(open, { action, values: reactive({ ...action.start?.(given), ...given }), member: self.value?.name, answer: null, failure: null, wrong: "" });
   open.step = action.fields ? "form" : "confirm";
   askSession();
 }
@@ -43,7 +44,7 @@ async function run() {
     outcome = { answer: await action.run(values) };
   } catch (failure) {
     step = action.closes ? "form" : "failed"; // a wrong password is put right where it stands
-    outcome = action.closes ? { wrong: failure.message } : { problem: failure.message };
+    outcome = action.closes ? { wrong: failure.message } : { failure };
   }
   if (open.action === action && open.values === values) {
     Object.assign(open, outcome, { step });
@@ -56,10 +57,13 @@ async function run() {
 
 function submit(event) {
   event.preventDefault();
-  const { action, values } = open;
-  open.wrong = action.check?.(values) ?? "";
+  const { action, values, step } = open;
+  if (step !== "form" && step !== "confirm") {
+    return;
+  }
+  open.wrong = step === "form" ? action.check?.(values) ?? "" : "";
   if (!open.wrong) {
-    if (action.fields && action.effect && open.step === "form") {
+    if (action.fields && action.effect && step === "form") {
       open.step = "confirm";
     } else {
       run();
@@ -83,7 +87,7 @@ function Doubts() {
     : h("p", { class: "doubt" }, `The dashboard is not showing live data, so the cluster may have changed.`);
 }
 
-function Body({ action, values, step, answer, problem, wrong }) {
+function Body({ action, values, step, answer, failure, wrong }) {
   switch (step) {
     case "form":
       return [
@@ -94,13 +98,18 @@ function Body({ action, values, step, answer, problem, wrong }) {
     case "confirm":
       return [h("div", { class: ["effect", { danger: action.danger }], id: "effect" }, textOf(action.effect, values)), Doubts()];
     case "busy":
-      return action.soFar ? h("div", { class: "busy" }, action.soFar(values)) : h("div", { class: "busy", role: "status" }, [h("p", textOf(action.waiting, values) ?? "Waiting for a response…"), h("progress", { "aria-label": "Waiting" })]);
+      return [
+        action.soFar ? h("div", { class: "busy" }, action.soFar(values)) : h("div", { class: "busy", role: "status" }, [h("p", textOf(action.waiting, values) ?? "Waiting for a response…"), h("progress", { "aria-label": "Waiting" })]),
+        h(Overdue, { expectedMillis: action.expectedMillis?.(values) }),
+      ];
     case "done":
       return h("div", { class: "result", role: "status" }, [
-        h("p", { class: "outcome tone-alive" }, [h(Mark, { shape: "alive" }), "Done"]), action.result(values, answer)]);
+        Heading(action.outcome?.(answer) ?? DONE),
+        action.result(values, answer),
+        answer?.stored === false ? h("p", { class: "doubt" }, "The peer's store cannot write, so a restart may undo this change.") : null,
+      ]);
     default:
-      return h("div", { class: "result", role: "alert" }, [
-        h("p", { class: "outcome tone-failed" }, [h(Mark, { shape: "failed" }), "Action failed"]), h("p", problem)]);
+      return h("div", { class: "result", role: "alert" }, [Heading(outcomeOf(failure)), h("p", explained(failure))]);
   }
 }
 
@@ -128,7 +137,7 @@ function Buttons({ action, values, step }) {
 /** Where the keyboard goes: into the form, and never by itself onto what cannot be taken back. */
 function focus(box) {
   const { step, action } = open;
-  const wanted = step === "form" ? ".body :is(input, textarea, select)"
+  const wanted = step === "form" ? ".body :is(input, textarea, select, button)"
     : step === "confirm" && action.danger ? ".buttons .secondary" : ".buttons .go, .buttons button";
   const secret = open.wrong ? box.querySelector(".body [type=password]") : null;
   secret?.select();
@@ -149,7 +158,7 @@ const Box = {
     });
     onUnmounted(() => {
       dialog.value?.close();
-      before?.isConnected && before.focus();
+      (before?.isConnected ? before : document.querySelector(".actions-button"))?.focus(); // The action may have removed its own button.
     });
     watch(() => open.values, () => { open.wrong = ""; }, { deep: true });
     watch(() => open.step, () => nextTick(() => dialog.value && !open.action?.component && focus(dialog.value)));
@@ -157,6 +166,7 @@ const Box = {
       const { action, values, step } = open;
       const title = textOf(action.title ?? action.label, values);
       return h("dialog", {
+        ...PRESSED_ONCE,
         ref: dialog,
         class: "act",
         "aria-labelledby": "act-title",

@@ -45,11 +45,15 @@ export function Pairs(values, key, noun) {
     value: pair[part],
     onInput: (event) => { pair[part] = event.target.value; },
   });
+  const remove = (event, i) => {
+    event.currentTarget.closest("fieldset").lastElementChild.focus(); // The focused button disappears.
+    list.splice(i, 1);
+  };
   return h("fieldset", { class: "pairs", key }, [
     h("legend", `${noun[0].toUpperCase()}${noun.slice(1)}s`),
     list.map((pair, i) => h("div", { class: "pair", key: pair.id }, [
       field(pair, "key", i), h("span", { "aria-hidden": "true" }, "="), field(pair, "value", i),
-      h("button", { type: "button", class: "quiet", "aria-label": `Remove ${noun} ${pair.key || i + 1}`, onClick: () => list.splice(i, 1) }, "×"),
+      h("button", { type: "button", class: "quiet", "aria-label": `Remove ${noun} ${pair.key || i + 1}`, onClick: (event) => remove(event, i) }, "×"),
     ])),
     h("button", { type: "button", class: "plain", onClick: (event) => {
       const { parentElement } = event.currentTarget;

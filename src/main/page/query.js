@@ -4,6 +4,7 @@ import { h, onUnmounted, ref } from "./lib/vue.js";
 import { bytesOf, counted, living } from "./actions.js";
 import { members } from "./cluster.js";
 import { Choose, Lines, Text } from "./fields.js";
+import { DONE } from "./outcome.js";
 import { postAndHear } from "./requests.js";
 import { base64, textOf } from "./session.js";
 
@@ -21,7 +22,7 @@ export const Query = {
     Text(values, "name", "Name", { placeholder: "load" }),
     Lines(values, "payload", "Payload", { rows: 2, help: "Optional." }),
     h("div", { class: "two", key: "two" }, [
-      Choose(values, "to", "Recipients", [["", "All members"], ...[...members.value.values()].filter((member) => member.state === "alive").map((member) => [member.name, member.name]).sort()]),
+      Choose(values, "to", "Recipients", [["", "All members"], ...[...members.value.values()].filter((member) => member.state === "alive" || member.name === values.to).map((member) => [member.name, member.name]).sort()]),
       Choose(values, "millis", "Timeout", WAITS),
     ]),
   ],
@@ -45,6 +46,8 @@ export const Query = {
     });
   },
   soFar: (values) => [h(Remaining, { until: values.until, millis: Number(values.millis) }), SoFar(values), Table(values.responses)],
+  expectedMillis: ({ millis }) => Number(millis),
+  outcome: ({ responses }) => responses.length ? DONE : { text: "No responses", tone: "suspect" },
   result: Answers,
 };
 

@@ -2,12 +2,13 @@
 // The keys that a member shares: the table of them, and for this peer's own the ways to write and delete them.
 import { h, ref } from "./lib/vue.js";
 import { cluster, members, self } from "./cluster.js";
-import { act } from "./dialog.js";
+import { act, actingMember } from "./dialog.js";
 import { Export } from "./exports.js";
 import { Choose, Lines, Text } from "./fields.js";
 import { valueOrText } from "./json.js";
 import { LANGUAGE } from "./language.js";
 import { visible } from "./names.js";
+import { Replaced } from "./replaced.js";
 import { post } from "./requests.js";
 import { session } from "./session.js";
 import { Ago, clock, Dash, exact, isoOf, peerNow, span, timeOfDay } from "./time.js";
@@ -43,18 +44,31 @@ function editable(value) {
   return typeof value === "string" && valueOrText(text) !== value ? JSON.stringify(value) : text;
 }
 
+/** The choice that keeps the expiry of the edited key. */
+const KEEP = "keep";
+
+/** Returns 0 for a key that does not expire. */
+function lifetimeOf({ millis, entry }) {
+  return millis === KEEP ? Math.max(1, Math.round(entry.expiresAt - peerNow())) : Number(millis);
+}
+
+const Expiry = ({ millis, entry }) => P(millis === KEEP ? `The key expires at ${exact(entry.expiresAt)}, as before.`
+  : Number(millis) ? `The key expires after ${span(Number(millis))} unless it is set again.` : "The key does not expire.");
+
+const lateForExpiry = ({ millis, entry }) => millis === KEEP && entry.expiresAt <= peerNow() ? "The key has expired meanwhile. Choose a new expiry." : "";
+
 export const SetKey = {
   id: "state-set",
   label: "Set a state key",
   about: "Publish a value that all members can read and only this peer can change.",
   start: ({ entry }) => ({
-    key: entry?.key ?? "", value: entry ? editable(entry.value) : "", millis: 0, channel: entry?.channel ?? "", before: entry ? JSON.stringify(entry.value) : null,
+    key: entry?.key ?? "", value: entry ? editable(entry.value) : "", millis: entry?.expiresAt ? KEEP : 0, channel: entry?.channel ?? "",
   }),
   fields: (values) => [
     Text(values, "key", "Key", { placeholder: "load" }),
     Lines(values, "value", "Value", { rows: 2, help: "JSON, such as 0.5 or {\"cpu\": 0.5}. Other input is stored as a string." }),
     h("div", { class: "two", key: "two" }, [
-      Choose(values, "millis", "Expires after", LASTING),
+      Choose(values, "millis", "Expires after", [...values.entry?.expiresAt ? [[KEEP, `Unchanged (at ${timeOfDay(values.entry.expiresAt)})`]] : [], ...LASTING]),
       Text(values, "channel", "Channel", { placeholder: "none", help: "Optional. Only members of this channel see the key." }),
     ]),
   ],
@@ -63,19 +77,20 @@ export const SetKey = {
       : value.trim() ? "" : "Enter a value. Use \"\" for an empty string.",
   effect: (values) => {
     const value = valueOrText(values.value);
-    const { key, channel, before } = values;
+    const { key, channel, entry } = values;
     return [
       P(Key(key.trim()), " will be set to ", typeof value === "string" ? "the string " : "", h("code", JSON.stringify(value)), ` and replicated to ${others()}`,
         channel.trim() ? [", visible only in the channel ", Key(channel.trim())] : "", "."),
-      before == null ? null : P("Current value: ", h("code", before), "."),
-      P(Number(values.millis) ? `The key expires after ${span(Number(values.millis))} unless it is set again.` : "The key does not expire."),
+      h(Replaced, { peer: actingMember(), name: key.trim() }),
+      entry && entry.key !== key.trim() ? P("The key ", Key(entry.key), " is not renamed, and keeps its value.") : null,
+      Expiry(values),
     ];
   },
   verb: ({ key }) => `Set ${key.trim()}`,
-  run: (values) => post("state/set", {
+  run: (values) => lateForExpiry(values) ? Promise.reject(new Error(lateForExpiry(values))) : post("state/set", {
     key: values.key.trim(),
     value: valueOrText(values.value),
-    ...Number(values.millis) ? { ttlMillis: Number(values.millis) } : {},
+    ...lifetimeOf(values) ? { ttlMillis: lifetimeOf(values) } : {},
     ...values.channel.trim() ? { channel: values.channel.trim() } : {},
   }).then(noted),
   result: (values, { key, value, version, expiresAt }) => [

@@ -96,6 +96,10 @@ final class DefaultMember implements AutoCloseable {
     }
   }
 
+  void signal(String name) throws Exception {
+    Processes.runChecked(new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())), 20);
+  }
+
   void stop() {
     Processes.stop(List.of(process), 30);
   }

@@ -94,10 +94,7 @@ class DemoControlsTest {
 
       assertEquals(200, site.postJson(DEMO + "/crash", WEB_1).status());
       assertRefused(
-          site,
-          "pause",
-          WEB_1,
-          "web-1 is crashed, so the action must be one of [restart], was pause");
+          site, "pause", WEB_1, "the action pause is not possible while web-1 is crashed");
       site.awaitBody(vertx, "/api/v1/members", body -> body.contains("No peer of the demo"));
       assertEquals(200, site.postJson(DEMO + "/restart", WEB_1).status());
       site.awaitBody(vertx, "/api/v1/services", body -> body.contains("serving"));

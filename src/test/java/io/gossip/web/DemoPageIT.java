@@ -1,6 +1,7 @@
 package io.gossip.web;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,7 @@ import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -68,6 +70,35 @@ class DemoPageIT extends InTheBrowser {
             .setData(JsonObject.of("service", "carts", "key", key).encode());
     return new JsonObject(
         page.page.request().post(demo.url() + "/api/v1/services/locate", request).text());
+  }
+
+  /** The delay lets the suggestion move to another peer between the two clicks. */
+  @Test
+  void aDoubleClickOrAHeldKeyActsOnce() throws Exception {
+    try (Dashboard page = open("--peers=3")) {
+      List<String> posted = new ArrayList<>();
+      page.page.onRequest(
+          request -> {
+            if (request.method().equals("POST")) {
+              posted.add(request.url().replaceFirst(".*/", ""));
+            }
+          });
+      String victim = singletonPeer(page);
+      page.find("button", "Crash " + victim).dblclick(new Locator.DblclickOptions().setDelay(200));
+      assertThat(tile(page, victim)).containsText("crashed");
+      tile(page, victim).press("Enter");
+      page.find(".demo-restart").dblclick();
+      awaitOutcome(page, victim + " restarted");
+      page.find(".demo-add").focus();
+      page.page.keyboard().down("Enter");
+      assertThat(page.find(".demo-peer")).hasCount(4);
+      assertThat(page.find(".demo-add")).hasAttribute("aria-disabled", "false");
+      page.page.keyboard().down("Enter");
+      page.page.keyboard().up("Enter");
+      assertThat(page.find(".demo-add")).isFocused();
+      assertThat(page.find(".demo .notice")).hasCount(0);
+      assertEquals(List.of("crash", "restart", "add"), posted);
+    }
   }
 
   @Test

@@ -222,12 +222,8 @@ public final class DemoCluster {
             .orElseThrow(() -> FailureCode.NOT_FOUND.failure("the demo has no peer named " + name));
     if (!peer.state.actions().contains(action)) {
       throw FailureCode.CONFLICT.failure(
-          "%s is %s, so the action must be one of %s, was %s"
-              .formatted(
-                  name,
-                  peer.state.text(),
-                  peer.state.actions().stream().map(Action::text).toList(),
-                  action.text()));
+          "the action %s is not possible while %s is %s"
+              .formatted(action.text(), name, peer.state.text()));
     }
     return peer;
   }
