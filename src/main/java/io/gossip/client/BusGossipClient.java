@@ -259,22 +259,22 @@ final class BusGossipClient implements GossipClient {
 
   @Override
   public Future<KeysAnswer> installKey(String key) {
-    return talk.keys("install", given("key", key));
+    return talk.keys("install", given("key", key), false);
   }
 
   @Override
-  public Future<KeysAnswer> useKey(String key) {
-    return talk.keys("use", given("key", key));
+  public Future<KeysAnswer> useKey(String key, boolean force) {
+    return talk.keys("use", given("key", key), force);
   }
 
   @Override
-  public Future<KeysAnswer> removeKey(String key) {
-    return talk.keys("remove", given("key", key));
+  public Future<KeysAnswer> removeKey(String key, boolean force) {
+    return talk.keys("remove", given("key", key), force);
   }
 
   @Override
   public Future<KeysAnswer> listKeys() {
-    return talk.keys("list", null);
+    return talk.keys("list", null, false);
   }
 
   @Override

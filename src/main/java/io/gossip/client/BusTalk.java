@@ -71,8 +71,11 @@ final class BusTalk {
   /**
    * @param key {@code null} for a listing
    */
-  Future<KeysAnswer> keys(String operation, String key) {
+  Future<KeysAnswer> keys(String operation, String key, boolean force) {
     JsonObject body = new JsonObject().put("op", operation);
+    if (force) {
+      body.put("force", true);
+    }
     if (key != null) {
       body.put("key", key);
     }

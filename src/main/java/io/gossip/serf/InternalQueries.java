@@ -124,7 +124,9 @@ public final class InternalQueries {
     for (Bytes key : keys.all()) {
       texts.add(Base64.getEncoder().encodeToString(key.toArray()));
     }
-    return new KeyResponse(true, "", texts, texts.get(0));
+    List<Bytes> restored = keys.restoredIfUnsaved();
+    String message = restored.isEmpty() ? "" : UnsavedKeys.message(restored);
+    return new KeyResponse(true, message, texts, texts.get(0));
   }
 
   /** An answer must fit. */

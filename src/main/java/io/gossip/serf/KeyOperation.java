@@ -13,6 +13,11 @@ public enum KeyOperation {
     this.query = query;
   }
 
+  /** Whether a member that misses this operation, or an earlier one, can lose contact. */
+  public boolean canLockOut() {
+    return this == USE || this == REMOVE;
+  }
+
   String query() {
     return query;
   }

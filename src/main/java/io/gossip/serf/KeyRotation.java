@@ -19,6 +19,7 @@ final class KeyRotation {
     private final KeyResults results;
     private final Map<String, Integer> keys = new TreeMap<>();
     private final Map<String, String> errors = new TreeMap<>();
+    private final Map<String, KeyResponse> responses = new TreeMap<>();
 
     /** Known when the first has answered: the question may have waited for a group. */
     private int members;
@@ -54,6 +55,7 @@ final class KeyRotation {
         errors.put(from, "unexpected response");
         return;
       }
+      responses.put(from, answer);
       if (answer.result()) {
         obeyed++;
       } else {
@@ -75,7 +77,7 @@ final class KeyRotation {
       if (!over) {
         over = true;
         countMembers();
-        results.ended(new KeyOutcome(members, obeyed, keys, errors));
+        results.ended(new KeyOutcome(members, obeyed, keys, errors, responses));
       }
     }
   }

@@ -19,6 +19,11 @@ public interface Keys {
         }
 
         @Override
+        public List<Bytes> restoredIfUnsaved() {
+          return List.of();
+        }
+
+        @Override
         public void install(Bytes key) {
           throw new IllegalStateException("encryption is off");
         }
@@ -38,6 +43,9 @@ public interface Keys {
 
   /** All keys, the primary first. */
   List<Bytes> all();
+
+  /** Returns the keys that a restart would restore if changes are not saved, otherwise none. */
+  List<Bytes> restoredIfUnsaved();
 
   /**
    * Adds a key.

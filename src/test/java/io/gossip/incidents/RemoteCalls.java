@@ -173,6 +173,7 @@ final class RemoteCalls {
               GossipClient.join(List) GossipClient.rejoin() GossipClient.leave()
               GossipClient.everywhere() GossipClient.everywhere(long) GossipClient.listKeys()
               GossipClient.installKey(String) GossipClient.useKey(String)
+              GossipClient.useKey(String,boolean) GossipClient.removeKey(String,boolean)
               GossipClient.removeKey(String) GossipClient.whyOthers(String)
               SingletonDeployment.close()
               GossipClusterManager.join(Completable) GossipClusterManager.leave(Completable)

@@ -63,7 +63,7 @@ class KeyRotationTest {
     GossipVerticle a = peers.start(kept("a").setEncrypt(OLD));
     String seed = "127.0.0.1:" + a.actualPort();
     GossipVerticle b = peers.start(kept("b").setEncrypt(OLD).setSeeds(List.of(seed)));
-    peers.start(patient(LoopbackPeers.quick("c")).setEncrypt(OLD).setSeeds(List.of(seed)));
+    peers.start(kept("c").setEncrypt(OLD).setSeeds(List.of(seed)));
     whole();
     Queue<MemberEvent> losses = new ConcurrentLinkedQueue<>();
     GossipClient client = peers.client("a");

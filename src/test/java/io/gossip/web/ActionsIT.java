@@ -29,6 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does on the page: actions on live peers, and tables saved as files. */
 @Timeout(120)
@@ -39,6 +40,7 @@ class ActionsIT extends Operator {
   private static final Path SOURCES = Path.of("src/main/page");
   private static final Path SERVED = Path.of("target/classes/io/gossip/web/page");
   private static final Map<String, GossipVerticle> STARTED = new HashMap<>();
+  @TempDir private static Path folder;
   private static LoopbackPeers peers;
   private static SystemChromium chromium;
   private static Site site;
@@ -100,8 +102,8 @@ class ActionsIT extends Operator {
         modules + "**",
         asked -> {
           String file = asked.request().url().substring(modules.length());
-          Path folder = file.startsWith("lib/") ? SERVED : SOURCES;
-          asked.fulfill(new Route.FulfillOptions().setPath(folder.resolve(file)));
+          Path root = file.startsWith("lib/") ? SERVED : SOURCES;
+          asked.fulfill(new Route.FulfillOptions().setPath(root.resolve(file)));
         });
     assertEquals(
         List.of("'=1+2", "'-2", "'@SUM(A1)", "a", "\"'\t'=b\"", "-2", "\"x\"\"y,\"", ""),
@@ -413,6 +415,7 @@ class ActionsIT extends Operator {
     String role = name.replaceAll("-.*", "");
     return LoopbackPeers.quick(name)
         .setEncrypt(KEY)
+        .setKeyring(folder.resolve(name).toString())
         .setTags(
             role.equals("store") ? Map.of("role", role, "note", "=1+2") : Map.of("role", role));
   }

@@ -19,13 +19,13 @@ public enum Operation {
   JOIN("join", operatorAction("join").auditing("addresses")),
   LEAVE("leave", operatorAction("leave")),
   REJOIN("rejoin", operatorAction("rejoin")),
-  AWAY("away", operatorAction("away")),
+  AWAY("away", operatorAction("away").auditing("durationMillis")),
   TAGS("tags", operatorAction("tags")),
   TAGS_UPDATE("tags.update", operatorAction("tags/update")),
   EVERYWHERE("everywhere", operatorAction("everywhere").withLongTimeout()),
   FORCE_LEAVE("force-leave", adminAction("force-leave").auditing("name")),
   ROUTING("routing"),
-  KEYS("keys", adminAction("keys/:op")),
+  KEYS("keys", adminAction("keys/:op").withLongTimeout()),
 
   // Diagnostics
   STATS("stats"),

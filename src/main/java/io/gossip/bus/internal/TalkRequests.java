@@ -70,9 +70,10 @@ public final class TalkRequests {
         fields.has("ackAddress") ? text(fields, "ackAddress") : "");
   }
 
-  /** {@code {"op":"install|use|remove|list","key"?}}; only a listing needs no key. */
+  /** {@code {"op":"install|use|remove|list","key"?,"force"?}}; only a listing needs no key. */
   public static KeysRequest keys(Object body) {
-    Fields fields = Fields.ofRequest(body, "op", "key");
+    Fields fields = Fields.ofRequest(body, "op", "key", "force");
+    boolean force = fields.flag("force", false);
     String op = fields.text("op");
     if (!List.of("install", "use", "remove", "list").contains(op)) {
       throw Fields.wrong("op", "one of install, use, remove, list", op);
@@ -82,7 +83,7 @@ public final class TalkRequests {
       if (fields.has("key")) {
         throw Fields.bad("key must be omitted when op is list");
       }
-      return new KeysRequest(operation, Bytes.EMPTY);
+      return new KeysRequest(operation, Bytes.EMPTY, force);
     }
     // Never shown: a message may end up in a log.
     String rule = "key must be 16, 24 or 32 bytes in base64";
@@ -95,7 +96,7 @@ public final class TalkRequests {
     if (key.length() != 16 && key.length() != 24 && key.length() != 32) {
       throw Fields.bad(rule + ", was " + key.length() + " bytes");
     }
-    return new KeysRequest(operation, key);
+    return new KeysRequest(operation, key, force);
   }
 
   /** {@code {"name","prune"?}}. */

@@ -6,7 +6,6 @@ import io.gossip.assembly.Shutdown.PeerSteps;
 import io.gossip.assembly.Shutdown.Reason;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.JoinResult;
-import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
@@ -18,7 +17,6 @@ import io.gossip.bus.internal.ConsumersAnswer;
 import io.gossip.bus.internal.DecommissionRequest;
 import io.gossip.bus.internal.EventRequest;
 import io.gossip.bus.internal.ForceLeaveRequest;
-import io.gossip.bus.internal.KeysRequest;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.MemberJson;
 import io.gossip.bus.internal.MessageRequest;
@@ -40,7 +38,6 @@ import io.gossip.member.StateEntry;
 import io.gossip.member.internal.PeerProblems;
 import io.gossip.member.internal.Problem;
 import io.gossip.node.tracking.Joins;
-import io.gossip.serf.KeyOperation;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -278,19 +275,7 @@ final class BusService {
   }
 
   private Future<JsonObject> keys(Object body) {
-    KeysRequest request = TalkRequests.keys(body);
-    return node.commands()
-        .keys(keyOperation(request.operation()), request.key())
-        .map(KeysAnswer::toJson);
-  }
-
-  private static KeyOperation keyOperation(KeysRequest.Operation operation) {
-    return switch (operation) {
-      case INSTALL -> KeyOperation.INSTALL;
-      case USE -> KeyOperation.USE;
-      case REMOVE -> KeyOperation.REMOVE;
-      case LIST -> KeyOperation.LIST;
-    };
+    return new KeyRequests(node).serve(TalkRequests.keys(body));
   }
 
   private Future<JsonObject> forceLeave(Object body) {

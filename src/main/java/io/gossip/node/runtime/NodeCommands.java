@@ -2,7 +2,6 @@ package io.gossip.node.runtime;
 
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
@@ -42,7 +41,7 @@ public final class NodeCommands {
 
   // These are used on the node's context only.
   private final Set<Promise<?>> pendingBroadcasts = new HashSet<>();
-  private final Set<Promise<KeysAnswer>> pendingKeyOperations = new HashSet<>();
+  private final Set<Promise<KeyOutcome>> pendingKeyOperations = new HashSet<>();
   private final Sparing oversizedResponseLog = new Sparing(LOG_PAUSE_MILLIS);
 
   NodeCommands(GossipNode node) {
@@ -137,17 +136,11 @@ public final class NodeCommands {
   /**
    * Changes or lists the keys of all members. Completes once all members have had time to respond.
    */
-  public Future<KeysAnswer> keys(KeyOperation operation, Bytes key) {
+  public Future<KeyOutcome> keys(KeyOperation operation, Bytes key) {
     return node.call(
         running -> {
-          Promise<KeysAnswer> result = Promise.promise();
-          serf(running)
-              .keys(
-                  running.now(),
-                  operation,
-                  key,
-                  outcome -> result.tryComplete(toKeysAnswer(outcome)),
-                  running.effects());
+          Promise<KeyOutcome> result = Promise.promise();
+          serf(running).keys(running.now(), operation, key, result::tryComplete, running.effects());
           pendingKeyOperations.add(result);
           return result.future().onComplete(done -> pendingKeyOperations.remove(result));
         });
@@ -270,9 +263,5 @@ public final class NodeCommands {
         request.acknowledge(),
         request.relayFactor(),
         request.timeoutMillis());
-  }
-
-  private static KeysAnswer toKeysAnswer(KeyOutcome outcome) {
-    return new KeysAnswer(outcome.members(), outcome.obeyed(), outcome.keys(), outcome.errors());
   }
 }

@@ -20,6 +20,9 @@ final class NodeKeys implements Keys {
   private final List<Bytes> configured;
   private boolean confirmed;
 
+  /** The keys that a restart would load. */
+  private List<Bytes> saved;
+
   /**
    * @param file {@code null} if the keys are not kept
    * @param configured the key of the option {@code encrypt}, if it is set
@@ -28,6 +31,7 @@ final class NodeKeys implements Keys {
     this.keyring = keyring;
     this.file = file;
     this.configured = configured;
+    this.saved = keyring.keys();
   }
 
   /** What the group of these options has agreed on. */
@@ -76,6 +80,11 @@ final class NodeKeys implements Keys {
   }
 
   @Override
+  public List<Bytes> restoredIfUnsaved() {
+    return file == null || !saved.equals(keyring.keys()) ? saved : List.of();
+  }
+
+  @Override
   public void install(Bytes key) {
     keyring.add(key);
     keep();
@@ -106,6 +115,7 @@ final class NodeKeys implements Keys {
     if (file != null) {
       file.confirm();
       file.write(keyring.toBase64());
+      saved = keyring.keys();
     }
   }
 }

@@ -3,13 +3,12 @@ package io.gossip.web.auth;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.Operation;
 import io.gossip.isolation.UserJson;
+import io.gossip.member.Bytes;
+import io.gossip.member.internal.KeyFingerprint;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -17,7 +16,6 @@ import java.util.stream.Collectors;
 final class AuditFacts {
   private static final Set<String> KEY_CHANGES = Set.of("keys/install", "keys/use", "keys/remove");
   private static final Set<Integer> KEY_BYTES = Set.of(16, 24, 32);
-  private static final int FINGERPRINT_BYTES = 4;
 
   private AuditFacts() {}
 
@@ -35,7 +33,7 @@ final class AuditFacts {
     if (value instanceof JsonArray list) {
       return list.stream().map(UserJson::shown).collect(Collectors.joining(","));
     }
-    return value instanceof String text ? text : "";
+    return value instanceof String || value instanceof Number ? value.toString() : "";
   }
 
   /** The outcome of an action that reached the peer. */
@@ -73,12 +71,8 @@ final class AuditFacts {
   private static String fingerprint(String key) {
     try {
       byte[] bytes = Base64.getDecoder().decode(key.strip());
-      if (!KEY_BYTES.contains(bytes.length)) {
-        return "";
-      }
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes);
-      return "sha256:" + HexFormat.of().formatHex(digest, 0, FINGERPRINT_BYTES);
-    } catch (IllegalArgumentException | NoSuchAlgorithmException e) {
+      return KEY_BYTES.contains(bytes.length) ? KeyFingerprint.of(Bytes.wrap(bytes)) : "";
+    } catch (IllegalArgumentException e) {
       return "";
     }
   }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
 import io.gossip.bus.EventHeard;
-import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
@@ -23,6 +22,7 @@ import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.gossip.serf.IncomingQuery;
 import io.gossip.serf.KeyOperation;
+import io.gossip.serf.KeyOutcome;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -166,7 +166,7 @@ class EmbeddedNodeTest {
 
   @Test
   void pendingRequestsFailWhenTheNodeStops() throws Exception {
-    Promise<KeysAnswer> keys = Promise.promise();
+    Promise<KeyOutcome> keys = Promise.promise();
     Promise<Void> closed = Promise.promise();
     b.context()
         .runOnContext(
