@@ -13,6 +13,7 @@ import io.gossip.web.auth.ApiToken;
 import io.gossip.web.auth.PasswordHash;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -50,6 +51,16 @@ class AuditTest {
 
   private void line(String expected) throws InterruptedException {
     assertEquals(expected, lines.poll(20, TimeUnit.SECONDS));
+  }
+
+  @Test
+  void theStartOfMaintenanceDiffersFromItsEnd() throws Exception {
+    Site site = site(new WebOptions());
+    vertx.eventBus().localConsumer("gossip.away", request -> request.reply(new JsonObject()));
+    site.postJson("/api/v1/away", "{\"durationMillis\":60000}");
+    line("user=owner from=127.0.0.1 action=away about=60000 outcome=done status=200");
+    site.postJson("/api/v1/away", "{\"durationMillis\":0}");
+    line("user=owner from=127.0.0.1 action=away about=0 outcome=done status=200");
   }
 
   @Test
