@@ -121,7 +121,7 @@ public final class RotationRule {
 
   private List<String> responders(Predicate<KeyResponse> test) {
     return names(MemberState.ALIVE, MemberState.SUSPECT).stream()
-        .filter(name -> listing.get(name) instanceof KeyResponse response && test.test(response))
+        .filter(name -> listing.containsKey(name) && test.test(listing.get(name)))
         .toList();
   }
 

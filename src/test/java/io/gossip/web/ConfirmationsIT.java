@@ -2,7 +2,7 @@ package io.gossip.web;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static io.gossip.Futures.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Keyboard;
 import com.microsoft.playwright.Locator;
@@ -38,9 +38,11 @@ class ConfirmationsIT extends Operator {
   @AfterAll
   static void close() throws Exception {
     if (chromium != null) {
-      try (SystemChromium _ = chromium;
-          LoopbackPeers _ = peers) {
+      try {
         look.close();
+      } finally {
+        chromium.close();
+        peers.close();
       }
     }
   }
@@ -90,7 +92,8 @@ class ConfirmationsIT extends Operator {
     assertThat(effect()).containsText("as before");
     press("Set lease");
     assertThat(heading()).hasText("Done");
-    assertEquals(expiry, await(client.state().get("lease")).expiresAt().orElseThrow(), 30_000);
+    long shift = await(client.state().get("lease")).expiresAt().orElseThrow() - expiry;
+    assertTrue(Math.abs(shift) < 30_000, "the expiry moved by " + shift + " ms");
   }
 
   @Test

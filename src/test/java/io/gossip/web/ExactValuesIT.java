@@ -32,9 +32,11 @@ class ExactValuesIT extends Operator {
   @AfterAll
   static void close() throws Exception {
     if (chromium != null) {
-      try (SystemChromium _ = chromium;
-          LoopbackPeers _ = peers) {
+      try {
         look.close();
+      } finally {
+        chromium.close();
+        peers.close();
       }
     }
   }

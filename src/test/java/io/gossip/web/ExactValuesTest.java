@@ -3,6 +3,7 @@ package io.gossip.web;
 import static io.gossip.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.Slow;
 import io.gossip.bus.StateJson;
 import io.gossip.cli.Console;
 import io.gossip.isolation.JsonFormat;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Numbers in state values keep their digits outside the page. */
+@Slow
 @Timeout(60)
 class ExactValuesTest {
   private static final String NUMBERS =
@@ -23,7 +25,8 @@ class ExactValuesTest {
 
   @Test
   void aValueFromTheCommandLineReachesAnotherMemberAndTheStoreUnchanged() throws Exception {
-    try (LoopbackPeers peers = new LoopbackPeers()) {
+    LoopbackPeers peers = new LoopbackPeers();
+    try {
       peers.group("a", "b");
       Site site = Site.on(peers.vertx(), "a");
       String web = "--web=" + site.verticle.url();
@@ -46,6 +49,8 @@ class ExactValuesTest {
       assertThat(entry.value().text()).isEqualTo(NUMBERS);
       String stored = JsonFormat.text(StateJson.encode(entry));
       assertThat(StateJson.decode(StoredJson.parse(stored))).isEqualTo(entry);
+    } finally {
+      peers.close();
     }
   }
 

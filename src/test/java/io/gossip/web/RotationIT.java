@@ -38,8 +38,10 @@ class RotationIT extends InTheBrowser {
 
   @AfterEach
   void close() throws Exception {
-    try (peers) {
+    try {
       look.close();
+    } finally {
+      peers.close();
     }
   }
 
