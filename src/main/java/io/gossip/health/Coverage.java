@@ -4,11 +4,13 @@ import io.gossip.bus.internal.Film;
 import io.gossip.bus.internal.MemberJson;
 import io.gossip.health.history.BeforeFilm;
 import io.gossip.health.history.BeforeFilm.Extent;
+import io.gossip.health.history.HistoryNote;
 import io.gossip.health.history.HistoryStart;
 import io.gossip.member.MemberEvent;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** How much of its period a history knows: everything, only the failures, or nothing. */
@@ -50,6 +52,16 @@ final class Coverage {
       case NEWEST -> true;
       case UNKNOWN -> film.truncated();
     };
+  }
+
+  /** A full list of notes has lost its oldest, and user events are the first to give way. */
+  static Optional<Sentence> omissionOf(List<HistoryNote> notes) {
+    return notes.stream()
+        .filter(note -> note.type().equals(HistoryNote.USER_EVENT))
+        .findFirst()
+        .filter(oldest -> notes.size() >= HistoryNote.MAX_LISTED)
+        .map(oldest -> HistoryStart.moment(oldest.at()))
+        .map(moment -> Sentence.of("Any user events before " + moment + " are omitted."));
   }
 
   List<Sentence> sentences() {

@@ -45,9 +45,18 @@ final class Flapping {
     return groups;
   }
 
+  /** Whether a group is a series that another failure at this time would continue. */
+  static boolean continues(List<Incidents.Draft> group, long at) {
+    Incidents.Draft last = group.getLast();
+    return group.size() > 1 && (last.members.containsValue(Outcome.FAILED) || isUnstable(last, at));
+  }
+
   private static boolean repeats(Incidents.Draft before, Incidents.Draft next) {
-    return before.members.values().stream().allMatch(Outcome.BACK::equals)
-        && before.partition == next.partition
-        && next.at - before.lastReturn <= STABLE_MILLIS;
+    return isUnstable(before, next.at) && before.partition == next.partition;
+  }
+
+  private static boolean isUnstable(Incidents.Draft draft, long at) {
+    return draft.members.values().stream().allMatch(Outcome.BACK::equals)
+        && at - draft.lastReturn <= STABLE_MILLIS;
   }
 }

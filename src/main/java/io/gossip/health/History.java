@@ -62,7 +62,8 @@ public record History(
     facts.addAll(ofMembers);
     film.disagreements().forEach(each -> facts.add(differed(each, film.from())));
     facts.sort(Comparator.comparingLong(Fact::at));
-    List<Incident> incidents = Incidents.of(facts, members.members());
+    List<Incident> incidents =
+        Incidents.of(facts, Pause.in(notes), members.members(), film.until());
     List<Step> steps = Steps.of(facts);
     List<Sentence> summary =
         new ArrayList<>(List.of(overall(incidents, steps, coverage.hasAllFailures())));
@@ -87,6 +88,7 @@ public record History(
     latest(facts, Kind.RECOVERY, "recoveries").ifPresent(summary::add);
     latest(facts, Kind.SINGLETON_OVERLAP, "singleton overlaps").ifPresent(summary::add);
     summary.addAll(coverage.sentences());
+    Coverage.omissionOf(notes).ifPresent(summary::add);
     long from =
         film.truncated() && !facts.isEmpty()
             ? Math.min(film.from(), facts.get(0).at())

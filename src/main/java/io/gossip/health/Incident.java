@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param members what became of each failed member, in the order of their failures
  * @param partition whether a partition was suspected
  * @param times how often the members failed; more than 1 if they were flapping
+ * @param flapping whether they were still flapping at the end of the period
  * @param millis from the first failure until the last member was back; empty if some did not come
  *     back, or if this peer was down for a part of the incident
  */
@@ -22,6 +23,7 @@ public record Incident(
     Map<String, Outcome> members,
     boolean partition,
     int times,
+    boolean flapping,
     OptionalLong millis,
     List<Sentence> sentences) {
   /** How a member's failure ended. */
@@ -47,6 +49,9 @@ public record Incident(
         new JsonObject().put("at", at).put("members", outcomes).put("partition", partition);
     if (times > 1) {
       json.put("times", times);
+    }
+    if (flapping) {
+      json.put("flapping", true);
     }
     millis.ifPresent(value -> json.put("millis", value));
     return json.put("sentences", new JsonArray(sentences.stream().map(Sentence::toJson).toList()));

@@ -9,7 +9,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Groups failures into incidents and follows each failed member to its outcome. */
@@ -20,6 +22,7 @@ final class Incidents {
   /** A change is mentioned if it precedes an incident by at most this long. */
   private static final long CHANGE_MILLIS = 600_000;
 
+  private final List<Pause> pauses;
   private final List<Draft> drafts = new ArrayList<>();
   private final Map<String, Draft> failedIn = new HashMap<>();
   private final Map<String, Long> suspectedAt = new HashMap<>();
@@ -29,6 +32,10 @@ final class Incidents {
   static final class Draft {
     final long at;
     final Map<String, Outcome> members = new LinkedHashMap<>();
+
+    /** The pause during which a member was declared failed, if it has reported one. */
+    final Map<String, Pause> pauses = new LinkedHashMap<>();
+
     @Nullable Fact change;
     long lastFailure;
     long lastReturn;
@@ -41,14 +48,22 @@ final class Incidents {
     }
   }
 
-  private Incidents() {}
+  private Incidents(List<Pause> pauses) {
+    this.pauses = pauses;
+  }
 
-  /** The incidents, oldest first, among these facts and with these members at the end. */
-  static List<Incident> of(List<Fact> facts, Collection<Member> members) {
-    Incidents incidents = new Incidents();
+  /**
+   * The incidents among these facts, oldest first.
+   *
+   * @param members the member list at the end of the period
+   * @param until the end of the period
+   */
+  static List<Incident> of(
+      List<Fact> facts, List<Pause> pauses, Collection<Member> members, long until) {
+    Incidents incidents = new Incidents(pauses);
     facts.forEach(incidents::apply);
     return Flapping.group(incidents.drafts).stream()
-        .map(series -> describe(series, members))
+        .map(series -> describe(series, members, until))
         .toList();
   }
 
@@ -97,6 +112,11 @@ final class Incidents {
     }
     lastChange = null;
     draft.members.put(name, Outcome.FAILED);
+    Map<String, Pause> explained = draft.pauses;
+    pauses.stream()
+        .filter(pause -> pause.member().equals(name) && pause.includes(fact.at()))
+        .findFirst()
+        .ifPresent(pause -> explained.put(name, pause));
     draft.lastFailure = fact.at();
     draft.timed &= observed;
     draft.foundAfterRestart &= !observed;
@@ -128,7 +148,7 @@ final class Incidents {
     return whole;
   }
 
-  private static Incident describe(List<Draft> series, Collection<Member> all) {
+  private static Incident describe(List<Draft> series, Collection<Member> all, long until) {
     Draft draft = merged(series);
     int times = series.size();
     int n = draft.members.size();
@@ -160,10 +180,29 @@ final class Incidents {
     } else {
       outcomes(draft, sentences);
     }
+    draft.members.keySet().forEach(name -> paused(name, series).ifPresent(sentences::add));
     if (draft.change != null) {
       sentences.add(preceding(draft.change, draft.at));
     }
-    return new Incident(draft.at, draft.members, draft.partition, times, millis, sentences);
+    boolean flapping = Flapping.continues(series, until);
+    return new Incident(
+        draft.at, draft.members, draft.partition, times, flapping, millis, sentences);
+  }
+
+  private static Optional<Sentence> paused(String name, List<Draft> series) {
+    List<Long> durations =
+        series.stream()
+            .flatMap(draft -> Stream.ofNullable(draft.pauses.get(name)))
+            .map(Pause::millis)
+            .toList();
+    if (durations.isEmpty()) {
+      return Optional.empty();
+    }
+    String times = durations.size() > 1 ? Words.number(durations.size()) + " times " : "";
+    return Optional.of(
+        Sentence.about(List.of(name))
+            .words(
+                " reported that it was paused " + times + "for " + Steps.range(durations) + "."));
   }
 
   private static void outcomes(Draft draft, List<Sentence> sentences) {

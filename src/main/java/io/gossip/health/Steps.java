@@ -104,7 +104,8 @@ final class Steps {
     };
   }
 
-  private static String range(List<Long> durations) {
+  /** The shortest and the longest duration in words; empty if there is none. */
+  static String range(List<Long> durations) {
     if (durations.isEmpty()) {
       return "";
     }

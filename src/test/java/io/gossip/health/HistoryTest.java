@@ -10,6 +10,7 @@ import io.gossip.bus.Schemas;
 import io.gossip.bus.internal.AuditEntry;
 import io.gossip.bus.internal.Film;
 import io.gossip.health.history.HistoryNote;
+import io.gossip.health.history.HistoryStart;
 import io.gossip.member.Dialect;
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;
@@ -100,6 +101,59 @@ class HistoryTest {
             "b left the cluster.",
             "b joined (restarted)."),
         steps());
+  }
+
+  private void catchesUp(long second, String title, String text, String... names) {
+    notes.add(
+        new HistoryNote(
+            1_000 * second, "finding.warning.catching-up", List.of(names), title + "\n" + text));
+  }
+
+  @Test
+  void aReportedPauseExplainsOnlyTheFailureDuringIt() {
+    at(100, FAILED, "a", "");
+    at(115, ALIVE, "a", "");
+    catchesUp(116, "a was paused for 20 s and is catching up", "", "a");
+    at(1_000, FAILED, "a", "");
+    at(1_015, ALIVE, "a", "");
+    catchesUp(1_016, "a was cut off for 20 s and is catching up", "", "a");
+    catchesUp(1_060, "a was paused for 6 s and is catching up", "", "a");
+    at(2_000, FAILED, "b", "");
+    at(2_015, ALIVE, "b", "");
+    String quote = "One reports \"b was paused for 19 s and is catching up\": Its calls failed";
+    catchesUp(2_016, "2 members are catching up", quote, "a", "b");
+    String back = " was declared failed. It was back 15 seconds later.";
+    assertEquals(
+        List.of(
+            "a" + back + " a reported that it was paused for 20 seconds.",
+            "a" + back,
+            "b" + back + " b reported that it was paused for 19 seconds."),
+        incidents());
+  }
+
+  @Test
+  void flappingEndsFiveMinutesAfterTheLastReturn() {
+    for (long second : List.of(8_000L, 8_100L, 8_200L, 8_600L, 8_700L, 8_800L)) {
+      at(second, FAILED, "a", "");
+      at(second + 10, ALIVE, "a", "");
+    }
+    at(8_900, FAILED, "b", "");
+    at(8_910, ALIVE, "b", "");
+    assertEquals(
+        List.of(false, true, false),
+        history().incidents().stream().map(Incident::flapping).toList());
+  }
+
+  @Test
+  void theSummarySaysWhenUserEventsAreOmitted() {
+    for (int i = 1; i < HistoryNote.MAX_LISTED; i++) {
+      notes.add(new HistoryNote(60_000 + i, HistoryNote.USER_EVENT, List.of("tick"), ""));
+    }
+    assertEquals(1, history().summary().size());
+    notes.add(new HistoryNote(70_000, HistoryNote.USER_EVENT, List.of("tick"), ""));
+    assertEquals(
+        "Any user events before " + HistoryStart.moment(60_001) + " are omitted.",
+        history().summary().getLast().toString());
   }
 
   @Test
