@@ -9,17 +9,18 @@ import { STAY_ADVICE } from "./delivery.js";
 import { Demo } from "./demo.js";
 import { ActionDialog, act } from "./dialog.js";
 import { Entrance } from "./entrance.js";
-import { follow, link, linkState, pause } from "./feed.js";
+import { follow, healthIsBehind, pause } from "./feed.js";
 import { addressOf, filter, rows, turn } from "./filter.js";
 import { followed } from "./followed.js";
+import { dataState, emptyText, freshness, origin } from "./freshness.js";
 import { ROUND_TRIPS } from "./groups.js";
 import { findings, HealthLine } from "./health.js";
 import { History } from "./history.js";
 import { LANGUAGE } from "./language.js";
-import { attend, elsewhere, enter, NotKept, TimeMachine } from "./machine.js";
+import { attend, elsewhere, enter, leave, NotKept, TimeMachine } from "./machine.js";
 import { GroupChoice, Topology } from "./map.js";
 import { Matrix, SaveRoundTrips } from "./matrix.js";
-import { Members, Toolbar } from "./members.js";
+import { Members, noMembers, Toolbar } from "./members.js";
 import { MemberPage } from "./member.js";
 import { Menu } from "./menu.js";
 import { Name } from "./names.js";
@@ -28,24 +29,28 @@ import { Overview } from "./overview.js";
 import { Actions } from "./panel.js";
 import { ServicesPage } from "./services.js";
 import { session } from "./session.js";
+import { signals } from "./signals.js";
 import { clock, shortTime, span, timeOfDay } from "./time.js";
 import { Events } from "./timeline.js";
 import { saveViews, ViewOfViews } from "./views.js";
 import { Wall } from "./wall.js";
 
 const WORDS = { outside: "not in the cluster" };
+const PAUSE_LABELS = { past: "Back to live", paused: "Resume" };
+const TITLES = { stale: "No connection", paused: "Paused", past: "Replay" };
 
 /** One control for the time that is shown: it says how fresh that is, and leads to another. */
 const Live = () => {
-  const { name, age, troubled } = linkState.value;
-  return h(Menu, { kind: "link", look: [`is-${name}`, { troubled }], title: "Connection status and view options" }, {
+  const { state, at, age } = freshness.value;
+  const troubled = ["live", "outside"].includes(state) && (signals.notReady !== "" || signals.problems.length > 0);
+  return h(Menu, { kind: "link", look: [`is-${state}`, { troubled }], title: "Connection status and view options" }, {
     label: () => [
       h("span", { class: "dot", "aria-hidden": "true" }),
-      h("span", { class: "word" }, WORDS[name] ?? name),
-      link.heardAt && name !== "past" && name !== "live" ? h("span", { class: "age", "aria-hidden": "true" }, age < 1000 ? "now" : `${span(age)} ago`) : null,
+      h("span", { class: "word" }, WORDS[state] ?? state),
+      at && state !== "past" && state !== "live" ? h("span", { class: "age", "aria-hidden": "true" }, age < 1000 ? "now" : `${span(age)} ago`) : null,
     ],
     default: (close) => [
-      h("button", { type: "button", class: "item pause", onClick: () => { close(); pause(!link.paused); } }, link.paused ? "Resume" : "Pause"),
+      h("button", { type: "button", class: "item pause", onClick: () => { close(); state === "past" ? leave() : pause(state !== "paused"); } }, PAUSE_LABELS[state] ?? "Pause"),
       h("button", { type: "button", class: "item past", onClick: () => { close(); enter(); } }, "Replay history"),
       h("a", { class: "item", href: "?page=wall", onClick: (event) => { close(); turn(event, "wall"); } }, "Wall display"),
     ],
@@ -57,9 +62,11 @@ const Icon = () => h("img", { class: "icon", src: "icon.svg", alt: "", width: 32
 /** A recording can be of another cluster. */
 const label = () => elsewhere() ? "" : followed.label;
 
+const NO_SELF = "This view has no local member.";
+
 function Who() {
   if (!self.value) {
-    return [h("h1", "gossip"), h("p", { class: "sub" }, cluster.listed ? "This view has no local member." : "Loading members…")];
+    return [h("h1", "gossip"), h("p", { class: "sub" }, emptyText(NO_SELF, NO_SELF))];
   }
   return [
     h("h1", [label() && [h("bdi", { class: "cluster-label", title: label() }, label()), " · "], `${expected.value.toLocaleString(LANGUAGE)} member${expected.value === 1 ? "" : "s"}`]),
@@ -74,23 +81,23 @@ const Bar = (kind, role, ...content) => h("div", { class: ["notice", `is-${kind}
 
 /** Over the whole width as soon as the page does not show the present. */
 function Trust() {
-  const { name, age } = linkState.value;
-  const from = timeOfDay(link.heardAt + clock.offset);
-  if (name === "past") {
+  const { state, at, age, problem } = freshness.value;
+  const from = timeOfDay(at);
+  if (state === "past") {
     return null;
   }
-  if (!cluster.listed) {
-    return link.problem ? Bar("lost", "alert", h("strong", "No data yet. "), link.problem, " Retrying automatically.") : null;
+  if (!cluster.listed && problem) {
+    return Bar("lost", "alert", h("strong", "No data yet. "), problem, " Retrying automatically.");
   }
-  if (name === "stale") {
-    return Bar("lost", "alert", h("strong", link.problem ? `${link.problem} ` : [`No connection to ${self.value?.name ?? "the peer"}`, Aged(age), ". "]),
+  if (state === "stale") {
+    return Bar("lost", "alert", h("strong", problem ? `${problem} ` : [`No connection to ${self.value?.name ?? "the peer"}`, Aged(age), ". "]),
       `Showing data from ${from}. Retrying automatically.`);
   }
-  if (outside.value) {
+  if (outside.value && state !== "paused") {
     return Bar("outside", "alert", h("strong", [h(Name, { name: self.value.name }), ` left the cluster at ${shortTime(self.value.since)}. `]),
       "It no longer receives updates, so this page shows its last known state.", " ", h("button", { type: "button", class: "button", onClick: () => act(Rejoin) }, "Rejoin"));
   }
-  return name === "paused" ? Bar("paused", "status", h("strong", `Paused at ${from}. `), "Updates are not shown.", " ",
+  return state === "paused" ? Bar("paused", "status", h("strong", at ? `Paused at ${from}. ` : "Paused. "), "Updates are not shown.", " ",
     h("button", { type: "button", class: "button resume", onClick: () => pause(false) }, "Resume")) : null;
 }
 
@@ -104,7 +111,7 @@ const Moved = () => !followed.previous || !self.value || clock.past != null ? nu
 /** What is shown one at a time. */
 const Pages = () => h("div", { class: "bar" }, [Tabs(), clock.past == null ? Actions() : null]);
 
-const unknown = () => h("p", { class: "empty" }, cluster.listed ? "No members match the filter." : "Loading members…");
+const unknown = () => h("p", { class: "empty" }, noMembers());
 
 /** A drawing of the members that are searched for, unless the past knows nothing of what it is made of. */
 const drawing = (title, kept, what, Drawing, ...more) => h("section", { class: "panel", "aria-label": title }, [
@@ -139,7 +146,8 @@ const App = {
     Moved(),
     h(TimeMachine),
     Pages(),
-    h("main", { key: followed.changes, class: { old: ["stale", "outside"].includes(linkState.value.name) } }, Main()),
+    // The key discards all that the views have loaded when the data begins to come from elsewhere.
+    h("main", { key: `${followed.changes} ${origin.value}`, class: { old: freshness.value.old, "health-behind": healthIsBehind.value } }, Main()),
     h(ActionDialog),
     h("footer", [
       "This is one peer's view of the cluster; other members may differ. ",
@@ -151,10 +159,10 @@ const App = {
   ]),
 };
 
-/** What a background tab must show first: a lost connection, or the worst finding. Failed members are counted anyway. */
+/** What a background tab must show first: that it is not live, or the worst finding. Failed members are counted anyway. */
 function alarm() {
   const [worst] = findings.value;
-  return linkState.value.name === "stale" ? "No connection" : worst && worst.code !== "failed" && ["warning", "critical"].includes(worst.severity) ? worst.title : "";
+  return TITLES[dataState.value] ?? (worst && worst.code !== "failed" && ["warning", "critical"].includes(worst.severity) ? worst.title : "");
 }
 
 watchEffect(() => {
@@ -178,5 +186,13 @@ function focusOn(name, pictures = 20) {
 
 /** Whoever comes back from a member by the keyboard goes on where they left the list. */
 watch(() => filter.member, (now, before) => now || focusOn(before), { flush: "post" });
+
+/** The control that starts or ends a replay or a pause may vanish with it. The focus then goes to the one that leads back. */
+watch([origin, () => dataState.value === "paused"], () => {
+  if (document.activeElement === document.body) {
+    (document.querySelector(".reel input") ?? document.querySelector(".link-button"))?.focus({ preventScroll: true });
+  }
+}, { flush: "post" });
+
 follow();
 attend();

@@ -4,7 +4,9 @@ import { computed, h, ref, shallowRef } from "./lib/vue.js";
 import { byMinute, nearest, numberText, pathOf, roundUp, ticksOf } from "./drawing.js";
 import { Export } from "./exports.js";
 import { filter } from "./filter.js";
+import { dataState } from "./freshness.js";
 import { About } from "./links.js";
+import { Loaded } from "./loaded.js";
 import { elsewhere, NotKept } from "./machine.js";
 import { samples, watchSamples } from "./samples.js";
 import { clock, exact, isoOf, peerNow, timeOfDay } from "./time.js";
@@ -260,7 +262,7 @@ function Chart(chart) {
       [h("h3", chart.title), h("p", { class: "empty" }, "No data for this time range.")]);
   }
   return h("section", { key: chart.id, class: "chart", "data-chart": chart.id, "aria-label": chart.title }, [
-    h("h3", [chart.title, h("span", { class: "when" }, pointed.value == null && !filter.until ? "now" : timeOfDay(times[at]))]),
+    h("h3", [chart.title, h("span", { class: "when" }, pointed.value == null && !filter.until && dataState.value === "live" ? "now" : timeOfDay(times[at]))]),
     Drawing(chart, lines, at),
     Legend(chart, lines, at),
     h(Behind, { chart }),
@@ -269,19 +271,20 @@ function Chart(chart) {
 
 export const Charts = {
   setup() {
-    watchSamples();
+    const latest = watchSamples();
     return () => h("section", { class: "charts-part", "aria-label": "Metrics" }, [
       h("div", { class: "toolbar" }, [
         h("h2", "Metrics"),
         About(),
-        h("span", { class: "found" }, samples.value.problem || "Drag over a chart to zoom."),
+        h("span", { class: "found" }, "Drag over a chart to zoom."),
         h("span", { class: "gap" }),
         h("div", { class: "choices", role: "group", "aria-label": "Chart time range" }, SPANS.map(([label, millis]) => h("button", {
           type: "button", key: label, class: "choice", "aria-pressed": String(!filter.from && span.value === millis),
           onClick: () => { chosenSpan.value = millis; Object.assign(filter, { from: 0, until: 0 }); },
         }, label))),
       ]),
-      elsewhere() ? h(NotKept, { what: "metrics" }) : samples.value.times.length ? h("div", { class: "charts" }, CHARTS.map(Chart)) : h("p", { class: "empty" }, samples.value.problem || "No samples yet."),
+      elsewhere() ? h(NotKept, { what: "metrics" })
+        : Loaded(latest.value, "the metrics", ({ times }) => times.length ? h("div", { class: "charts" }, CHARTS.map(Chart)) : h("p", { class: "empty" }, "No samples yet.")),
     ]);
   },
 };

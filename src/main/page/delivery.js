@@ -59,9 +59,13 @@ export class Refused extends Error {
 
 /** Every attempt has reached another member. */
 export class Unreachable extends Refused {
-  /** @param {string} name */
-  constructor(name) {
-    super(409, `Requests for ${name} reached only other members, which did nothing. It may have stopped, may not be ready, or may be busier than the others. ${STAY_ADVICE}`);
+  /**
+   * @param {string} name
+   * @param {boolean} replaced whether the member's own server has refused, so that no load balancer is to blame
+   */
+  constructor(name, replaced) {
+    super(409, replaced ? `This server has switched from ${name} to another peer, which did nothing.`
+      : `Requests for ${name} reached only other members, which did nothing. It may have stopped, may not be ready, or may be busier than the others. ${STAY_ADVICE}`);
   }
 }
 
@@ -196,7 +200,8 @@ export async function deliver(member, path, options) {
     }
     response.body?.cancel().catch(() => null);
     if (server && server === member.server) {
-      break; // The member's server now has another peer.
+      lost = member.name;
+      throw new Unreachable(member.name, true);
     }
     balancer.noticed ||= server !== "" && server !== serving.server;
     if (attempts > maxAttempts()) {
@@ -214,5 +219,5 @@ export async function deliver(member, path, options) {
     }
   }
   lost = member.name;
-  throw new Unreachable(member.name);
+  throw new Unreachable(member.name, false);
 }

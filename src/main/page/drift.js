@@ -1,29 +1,18 @@
 // @ts-nocheck
 // Members that are set otherwise than this peer, and the versions that run.
-import { onMounted, shallowRef } from "./lib/vue.js";
-import { link, whileLookedAt } from "./feed.js";
-import { onMemberChange } from "./followed.js";
+import { computed } from "./lib/vue.js";
+import { polled, unpolled } from "./polling.js";
 import { get } from "./requests.js";
 
 const ASK_MILLIS = 15_000;
 
-/** @type {Pick<Api.Drift, "differ" | "differing" | "versions">} */
-const NONE = { differ: 0, differing: [], versions: [] };
+const latest = unpolled();
 
-export const drift = shallowRef(NONE);
-onMemberChange(() => { drift.value = NONE; });
-
-async function ask() {
-  if (!document.hidden && !link.paused) {
-    drift.value = { ...NONE, ...await get("drift").catch(() => NONE) };
-  }
-}
+/** @type {{ value: Partial<Api.Drift> | null }} null while it is not known */
+export const drift = computed(() => latest.value.problem ? null : latest.value.data);
 
 /** For the life of the component that calls it. */
-export function watchDrift() {
-  onMounted(ask);
-  whileLookedAt(ask, ASK_MILLIS);
-}
+export const watchDrift = () => polled(() => get("drift"), ASK_MILLIS, { into: latest });
 
 const value = (text) => text ?? "profile default";
 

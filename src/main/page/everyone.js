@@ -1,45 +1,39 @@
 // The group as everyone tells of it: what each member shares, one column for each key.
-import { computed, h, onMounted, shallowRef } from "./lib/vue.js";
+import { computed, h } from "./lib/vue.js";
 import { cluster, total } from "./cluster.js";
 import { drift, settingsOf } from "./drift.js";
 import { columnsFor, Export } from "./exports.js";
-import { whileLookedAt } from "./feed.js";
 import { rows } from "./filter.js";
-import { onMemberChange } from "./followed.js";
 import { LANGUAGE } from "./language.js";
 import { MemberLink } from "./links.js";
+import { Loaded } from "./loaded.js";
 import { KEY } from "./opinions.js";
+import { polled, unpolled } from "./polling.js";
 import { get } from "./requests.js";
-import { isInternal } from "./shared.js";
+import { isInternal, written } from "./shared.js";
 import { differing, signals } from "./signals.js";
-import { Dash, exact } from "./time.js";
+import { Dash, exact, timeOfDay } from "./time.js";
 
-const REFRESH_MILLIS = 10_000; // what members see
-const ALL_EACH = 6; // rounds; what applications share may be long
+const REFRESH_MILLIS = 2000;
+const CHARACTERS_PER_MILLISECOND = 100; // a long response is requested less often
+const LONGEST_PAUSE_MILLIS = 60_000;
 const KEYS = 8; // columns
 const DRAWN = 200; // members
 const LIVING = ["alive", "suspect", "leaving"]; // others tell nothing any more
 
-const LOADING = { entries: /** @type {Api.State[]} */ ([]), problem: "Loading…", asked: false };
-const told = shallowRef(LOADING);
-onMemberChange(() => { told.value = LOADING; });
+/** @type {Vue.Ref<import("./polling.js").Polled<{ entries: Api.State[], pauseMillis: number }>>} */
+const told = unpolled();
 
-/** @param {boolean} all */
-async function ask(all) {
-  try {
-    const entries = /** @type {Api.StateListAnswer} */ (await get(all ? "state" : `state?only=${KEY}`)).entries.filter((entry) => !entry.deleted);
-    const kept = all ? [] : told.value.entries.filter(({ key }) => key !== KEY);
-    told.value = { entries: [...kept, ...entries], problem: "", asked: true };
-  } catch (failure) {
-    told.value = { ...told.value, problem: /** @type {Error} */ (failure).message };
-  }
+async function ask() {
+  const { entries } = /** @type {Api.StateListAnswer} */ (await get("state"));
+  return { entries: entries.filter(({ deleted }) => !deleted), pauseMillis: Math.min(LONGEST_PAUSE_MILLIS, JSON.stringify(entries).length / CHARACTERS_PER_MILLISECOND) };
 }
 
 /** By member and key; and the keys of applications, those that most members share first. */
 const shared = computed(() => {
   const of = new Map();
   const counts = new Map();
-  for (const entry of told.value.entries) {
+  for (const entry of told.value.data?.entries ?? []) {
     of.has(entry.peer) || of.set(entry.peer, new Map());
     of.get(entry.peer).set(entry.key, entry);
     isInternal(entry.key) || counts.set(entry.key, (counts.get(entry.key) ?? 0) + 1);
@@ -68,7 +62,10 @@ function Sees(member, entry) {
 
 /** @param {Api.Member} member */
 function Settings(member) {
-  const other = drift.value.differing.find((each) => each.member === member.name);
+  if (!drift.value) {
+    return h(Dash);
+  }
+  const other = drift.value.differing?.find((each) => each.member === member.name);
   return other ? h("span", { class: "other", title: settingsOf(other) }, other.settings.map(({ name }) => name).join(", ") || "version differs") : "same";
 }
 
@@ -97,13 +94,12 @@ export const SaveShared = () => h(Export, {
 
 export const Everyone = {
   setup() {
-    let round = 0;
-    onMounted(() => ask(true));
-    whileLookedAt(() => ask(++round % ALL_EACH === 0 || !told.value.asked), REFRESH_MILLIS);
-    return () => {
+    polled(ask, REFRESH_MILLIS, { into: told, input: () => String(written.value), pause: ({ pauseMillis }) => pauseMillis });
+    return () => Loaded(told.value, "the shared state", ({ pauseMillis }) => {
       const { keys, rest } = shared.value;
       const living = rows.value.filter(({ state }) => LIVING.includes(state));
-      return !told.value.asked ? h("p", { class: "empty" }, told.value.problem) : [
+      return [
+        pauseMillis > REFRESH_MILLIS ? h("p", { class: "found" }, `Showing data from ${timeOfDay(told.value.at)}. This much state is read every ${Math.ceil(pauseMillis / 1000)} seconds.`) : null,
         h("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": "Shared state by member" }, h("table", { class: "plain-table everyone" }, [
           h("thead", h("tr", ["Member", "Alive members", ...versioned.value ? ["Version"] : [], "Configuration", ...keys].map((label) => h("th", { scope: "col", key: label }, h("bdi", label))))),
           h("tbody", living.slice(0, DRAWN).map(Row)),
@@ -115,6 +111,6 @@ export const Everyone = {
           living.length > DRAWN ? `${(living.length - DRAWN).toLocaleString(LANGUAGE)} more members are not shown. Use the search to find them.` : "",
         ]),
       ];
-    };
+    });
   },
 };

@@ -1,51 +1,27 @@
 // @ts-nocheck
 // The way of the data into the page: list once, follow the events, list again when told or lost.
-import { computed, onMounted, onUnmounted, reactive, watch } from "./lib/vue.js";
-import { caughtUp, cluster, happened, outside, refreshed, relisted, said, total } from "./cluster.js";
+import { computed, onMounted, onUnmounted, watch } from "./lib/vue.js";
+import { caughtUp, cluster, happened, refreshed, relisted, said, total } from "./cluster.js";
 import { balancer, lookForBalancer, responderOf, Unreachable } from "./delivery.js";
 import { followed, followMember } from "./followed.js";
+import { disconnected, heard, renewing, SILENCE_MILLIS, source } from "./freshness.js";
 import { get, openStream, readFrom } from "./requests.js";
 import { askSession, session } from "./session.js";
 import { measured, signals } from "./signals.js";
 import { readEvents } from "./sse.js";
-import { adjustClock, clock } from "./time.js";
+import { adjustClock } from "./time.js";
 
-const SILENCE_MILLIS = 8000; // the server speaks every 5 s
-const RENEWAL_MILLIS = 3000; // a connection that is only renewed is back by then
 const POLL_MILLIS = 1000;
 const POLLS_PER_MEASUREMENT = 5; // as often as a stream's heartbeat
 const REFRESH_MILLIS = 15_000;
 const HEALTH_GAP_MILLIS = 250; // between health requests during a burst of events
+const HEALTH_LAG_MILLIS = 2000; // until a result that the member list has overtaken is withdrawn
 const SETTLING_MILLIS = 10_000; // after a membership change
 const SETTLING_REFRESH_MILLIS = 1000;
 const REFRESHED_AT_MOST = 1000; // members
 const LEAST_WAIT_MILLIS = 1000;
 const LONGEST_WAIT_MILLIS = 10_000;
 const REST_MILLIS = 10_000; // of a page that nobody looks at
-const LONGEST_REST_MILLIS = 150_000; // browsers wake such a page once a minute
-
-export const link = reactive({ open: false, resting: false, heardAt: 0, closedAt: 0, problem: "", paused: false });
-
-/**
- * `live`, `outside` (the peer has left its group), `paused`, `connecting`, `reconnecting` or `stale`, the age of the
- * data in milliseconds, and whether the peer says that something is wrong with it.
- */
-export const linkState = computed(() => {
-  const age = link.heardAt ? Math.max(0, clock.now - link.heardAt) : 0;
-  if (clock.past != null) {
-    return { name: "past", age };
-  }
-  if (link.paused) {
-    return { name: "paused", age };
-  }
-  if (link.resting ? age < LONGEST_REST_MILLIS : link.open && age < SILENCE_MILLIS) {
-    return { name: link.problem ? "stale" : outside.value ? "outside" : "live", age, troubled: signals.notReady !== "" || signals.problems.length > 0 };
-  }
-  if (!link.heardAt) {
-    return { name: "connecting", age };
-  }
-  return { name: link.open || clock.now - Math.max(link.closedAt, link.heardAt) >= RENEWAL_MILLIS ? "stale" : "reconnecting", age };
-});
 
 let stream = null;
 let failures = 0;
@@ -55,6 +31,7 @@ let starts = 0;
 let assessing = false;
 let assessAgain = false;
 let changedAt = 0;
+let contactAt = 0; // of the latest attempt to connect, or response of the server
 let openedAt = 0;
 let caught = false; // all that was missed has come
 
@@ -68,11 +45,12 @@ export function follow() {
 
 /** Holds the view still while someone reads it; going on lists anew. */
 export function pause(paused) {
-  link.paused = paused;
+  source.paused = paused;
   clearTimeout(retryTimer);
   retryTimer = 0;
   close();
   if (!paused) {
+    renewing();
     start();
   }
 }
@@ -94,19 +72,18 @@ async function start() {
     const [listed, soon] = await Promise.all([readFrom(member, "members"), recent()]);
     const list = await listed.json();
     const page = soon.run === list.run && soon.seq < list.seq ? await recent() : soon;
-    if (link.paused || mine !== starts) {
+    if (source.paused || mine !== starts) {
       return;
     }
     relisted(list, page, followMember(responderOf(listed)));
-    heard();
-    link.problem = "";
+    heard("");
     open();
     measure();
   } catch (failure) {
     if (mine !== starts) {
       return;
     }
-    link.problem = failure.message;
+    source.problem = failure.message;
     followMember(followed); // Views can now report their own errors.
     session.mayRead && again();
   }
@@ -116,7 +93,7 @@ async function start() {
 watch(() => session.mayRead, (may) => may ? startIn(0) : close());
 
 /** A load balancer that drains a member keeps its stream open, but sends it no further request. */
-watch(() => link.open && session.member.name !== "" && session.member.name !== followed.name, (lost) => lost && relist());
+watch(() => source.open && session.member.name !== "" && session.member.name !== followed.name, (lost) => lost && relist());
 
 /** Changes between the stream and polling at once, because requests may not reach a member that holds the stream. */
 watch(() => balancer.noticed, () => {
@@ -140,7 +117,7 @@ function relist() {
 
 function startIn(millis) {
   close();
-  if (!retryTimer && !link.paused) {
+  if (!retryTimer && !source.paused) {
     retryTimer = setTimeout(start, millis);
   }
 }
@@ -153,6 +130,7 @@ async function open() {
   const mine = new AbortController();
   stream = mine;
   openedAt = Date.now();
+  contactAt = openedAt;
   caught = false;
   try {
     followed.name && await lookForBalancer(() => get("session"));
@@ -181,7 +159,7 @@ async function poll(mine) {
     if (mine !== stream) {
       return;
     }
-    polls ? heard() : opened();
+    polls ? responded() : opened();
     adjustClock(Date.now() + session.clockOffset);
     if (page.run !== cluster.run || page.truncated) {
       relist();
@@ -191,7 +169,7 @@ async function poll(mine) {
     caughtUp(page.notices ?? []);
     if (polls % POLLS_PER_MEASUREMENT === 0) {
       // The server still lists its events when the peer no longer responds.
-      measure().then((problem) => { link.problem = mine === stream || link.resting ? problem : link.problem; });
+      measure().then((problem) => (mine === stream || source.resting) && problem !== source.problem && heard(problem));
     }
     caught = true;
     rest();
@@ -201,13 +179,13 @@ async function poll(mine) {
 
 function opened() {
   failures = 0;
-  Object.assign(link, { open: true, resting: false });
-  heard();
+  Object.assign(source, { open: true, resting: false });
+  responded();
   assess();
 }
 
 function received(type, data) {
-  heard();
+  responded(type === "now" ? data.problem ?? "" : source.problem);
   switch (type) {
     case "":
       happened(data) || relist();
@@ -237,7 +215,7 @@ function failed(failure) {
     failures = 1;
     relist();
   } else {
-    link.problem = failure instanceof Unreachable ? failure.message : link.problem;
+    source.problem = failure instanceof Unreachable ? failure.message : source.problem;
     again();
   }
 }
@@ -245,8 +223,8 @@ function failed(failure) {
 /** Resumes the stream without a new list, unless it has been closed or replaced by then. */
 function reconnect() {
   const ended = stream;
-  link.resting = false;
-  closed();
+  source.resting = false;
+  disconnected();
   setTimeout(() => ended === stream && open(), LEAST_WAIT_MILLIS);
 }
 
@@ -254,7 +232,7 @@ function reconnect() {
 async function catchUp() {
   const mine = stream;
   const page = await get(`events?since=${cluster.seq}`).catch(() => null); // the stream will tell what is wrong
-  if (page && !link.paused) {
+  if (page && !source.paused) {
     caughtUp(page.notices ?? []);
   }
   if (page && mine === stream) {
@@ -270,7 +248,7 @@ async function catchUp() {
 function rest() {
   if (document.hidden && stream && caught) {
     close();
-    link.resting = true;
+    source.resting = true;
     retryTimer = setTimeout(lookIn, REST_MILLIS);
   }
 }
@@ -281,9 +259,7 @@ function lookIn() {
 }
 
 function told(now) {
-  heard();
   adjustClock(now.at);
-  link.problem = now.problem ?? "";
   if (!now.problem && !document.hidden) {
     measure();
   }
@@ -293,26 +269,21 @@ function told(now) {
   rest();
 }
 
-function heard() {
-  link.heardAt = Date.now();
-  clock.now = link.heardAt;
+function responded(problem) {
+  contactAt = Date.now();
+  heard(problem);
 }
 
 function close() {
-  link.resting = false;
+  source.resting = false;
   stream?.abort();
   stream = null;
-  closed();
-}
-
-function closed() {
-  link.closedAt = link.open ? Date.now() : link.closedAt;
-  link.open = false;
+  disconnected();
 }
 
 /** A connection can die without a word: then the browser does not reconnect by itself. */
 function watchSilence() {
-  if (stream && Date.now() - Math.max(link.heardAt, openedAt) > 2 * SILENCE_MILLIS) {
+  if (stream && Date.now() - contactAt > 2 * SILENCE_MILLIS) {
     again();
   }
 }
@@ -325,7 +296,7 @@ async function measure() {
   if (stats) {
     followed.label = stats.label ?? "";
   }
-  if (stats && !link.paused) {
+  if (stats && !source.paused) {
     measured(stats);
   }
   return problem;
@@ -338,32 +309,43 @@ export async function assess() {
     return;
   }
   assessing = true;
-  while (assessAgain && !link.paused) {
+  while (assessAgain && !source.paused) {
     assessAgain = false;
-    const result = await get("health").then((health) => ({ health, healthProblem: "" }),
+    const healthBasis = listedCounts();
+    const result = await get("health").then((health) => ({ health, healthBasis, healthProblem: "" }),
       (failure) => ({ health: null, healthProblem: `Health is unknown. ${failure.message}` }));
-    link.paused || Object.assign(signals, result);
+    source.paused || Object.assign(signals, result);
     await new Promise((next) => { setTimeout(next, HEALTH_GAP_MILLIS); });
   }
   assessing = false;
 }
 
+const listedCounts = () => JSON.stringify(cluster.counts);
+
+/** Whether the member list has changed since the health result was requested, so that the two may contradict each other. */
+export const healthIsBehind = computed(() => Boolean(signals.health && signals.healthBasis) && signals.healthBasis !== listedCounts());
+
+watch(() => healthIsBehind.value && signals.health, (outdated, _, onCleanup) => {
+  const timer = outdated && setTimeout(() => Object.assign(signals, { health: null, healthProblem: "Health is not known yet for the latest change." }), HEALTH_LAG_MILLIS);
+  onCleanup(() => clearTimeout(timer));
+});
+
 /** No event announces the end of the findings that follow a membership change. */
 function assessWhileSettling() {
-  if (link.open && !document.hidden && signals.health?.findings?.length && Date.now() - changedAt < SETTLING_MILLIS) {
+  if (source.open && !document.hidden && signals.health?.findings?.length && Date.now() - changedAt < SETTLING_MILLIS) {
     assess();
   }
 }
 
 /** Nothing was asked for while nobody looked. */
 function lookAgain() {
-  if (link.resting && !document.hidden) {
+  if (source.resting && !document.hidden) {
     clearTimeout(retryTimer);
     close();
-    link.closedAt = Date.now(); // what came meanwhile is there in a moment
+    renewing(); // what came meanwhile is there in a moment
     lookIn();
   }
-  if (link.open && !document.hidden) {
+  if (source.open && !document.hidden) {
     measure();
     refresh();
   }
@@ -373,7 +355,7 @@ function lookAgain() {
  * Asks again and again for the life of the component that calls it: only while somebody looks, at once when they look again,
  * and not while the view is `held`.
  */
-export function whileLookedAt(ask, millis, held = () => link.paused) {
+export function whileLookedAt(ask, millis, held = () => source.paused) {
   const look = () => cluster.listed && !document.hidden && !held() && ask();
   let timer = 0;
   onMounted(() => {
@@ -388,7 +370,7 @@ export function whileLookedAt(ask, millis, held = () => link.paused) {
 
 /** Only while someone looks, and not when the list is long. */
 async function refresh() {
-  if (link.open && !document.hidden && total.value <= REFRESHED_AT_MOST) {
+  if (source.open && !document.hidden && total.value <= REFRESHED_AT_MOST) {
     const list = await get("members").catch(() => null); // the stream will tell what is wrong
     if (list) {
       refreshed(list);

@@ -68,7 +68,10 @@ function inOrder(film) {
 
 /** What somebody else may have written, if it is a film; throws what is wrong with it. */
 export function checked(film) {
-  need(isPlain(film) && film.film === 1, "the field \"film\" must be 1");
+  if (!isPlain(film) || !("film" in film)) {
+    throw new Error("This file is not a recording. Choose one that \"Save recording\" has written.");
+  }
+  need(film.film === 1, `this release reads format 1, but the field "film" is ${JSON.stringify(film.film).slice(0, 40)}`);
   need(isNumber(film.from) && isNumber(film.until) && film.from <= film.until, "from and until must form a time range");
   need(isText(film.run) && isNumber(film.seq), "run or seq is missing");
   need(Array.isArray(film.members) && film.members.length <= MAX_MEMBERS, `members must be an array of at most ${MAX_MEMBERS} entries`);

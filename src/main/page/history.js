@@ -1,25 +1,29 @@
 // Presents the history that the server computes for a period, with a link and a text export.
-import { h, onUnmounted, ref, shallowRef, watch } from "./lib/vue.js";
+import { h, ref } from "./lib/vue.js";
 import { copied } from "./clipboard.js";
 import { cluster, self } from "./cluster.js";
 import { save } from "./exports.js";
-import { link, whileLookedAt } from "./feed.js";
-import { filter } from "./filter.js";
-import { LANGUAGE } from "./language.js";
+import { count } from "./figures.js";
+import { filter, turnTo } from "./filter.js";
 import { About, Names } from "./links.js";
-import { elsewhere, machine, recording } from "./machine.js";
+import { Loaded } from "./loaded.js";
+import { elsewhere, machine, recording, Recordings, seek } from "./machine.js";
 import { Mark } from "./marks.js";
 import { tagsText, visible } from "./names.js";
+import { polled } from "./polling.js";
 import { prose } from "./prose.js";
 import { get } from "./requests.js";
 import { askSession, session } from "./session.js";
-import { clock, exact, longTime, peerNow } from "./time.js";
+import { exact, longTime, peerNow } from "./time.js";
 
 /** @type {[string, number][]} */
 const SPANS = [["15 min", 900_000], ["1 h", 3_600_000], ["24 h", 86_400_000]];
 const USUAL = SPANS[1][1];
 const FRESH_MILLIS = 5000;
-const TOLD = 500; // sentences
+const NEWEST_STEPS = 500;
+
+/** Steps of these kinds are listed however old they are. */
+const FAILURES = ["failed", "found-failed", "partition", "critical", "conflict", "data-conflict", "data-discarded", "recovery", "singleton-overlap"];
 const INCIDENTS = 10;
 /** @type {Record<string, [shape: string, tone: string]>} */
 const LOOKS = {
@@ -65,8 +69,17 @@ const Sentence = ({ parts }) => /** @type {SentencePart[]} */ (parts).map((part,
 /** @param {Api.Sentence[]} list */
 const Sentences = (list) => list.flatMap((sentence) => [Sentence(sentence), " "]);
 
-/** @type {(at: number, shown: number) => Vue.Node} */
-const When = (at, shown) => h("a", { class: "when", href: `?at=${Math.round(shown)}`, title: `${exact(at)}: replay from this moment` }, longTime(at));
+/**
+ * A moment of a recording has no address: a link would open the history of this peer instead.
+ *
+ * @param {number} at
+ * @param {number} shown the moment to replay
+ */
+function When(at, shown) {
+  const title = `${exact(at)}: replay from this moment`;
+  return elsewhere() ? h("button", { type: "button", class: "plain when", title, onClick: () => { seek(shown); turnTo(""); } }, longTime(at))
+    : h("a", { class: "when", href: `?at=${Math.round(shown)}`, title }, longTime(at));
+}
 
 /** @type {(step: Api.History["steps"][number], i: number) => Vue.Node} */
 const Step = (step, i) => h("li", { key: i, class: "event", "data-kind": step.kind }, [
@@ -75,8 +88,18 @@ const Step = (step, i) => h("li", { key: i, class: "event", "data-kind": step.ki
   When(step.at, step.until),
 ]);
 
-/** @type {(incident: Api.History["incidents"][number], i: number) => Vue.Node} */
-const Incident = ({ at, sentences }, i) => h("p", { key: i, class: "incident" }, [When(at, at), " ", ...Sentences(sentences)]);
+/** @param {Api.History} history */
+function Steps({ steps }) {
+  const shown = steps.filter(({ kind }, i) => i >= steps.length - NEWEST_STEPS || FAILURES.includes(kind));
+  const omitted = steps.length - shown.length;
+  return [
+    omitted ? h("p", { class: "found omitted" }, `Before ${longTime(steps[steps.length - NEWEST_STEPS].at)}, only failures are listed, which leaves out ${count(omitted, "row")}. "Save as text" includes all.`) : null,
+    h("ol", { class: "log", "aria-label": "Changes, oldest first" }, shown.map(Step)),
+  ];
+}
+
+/** @type {(incident: { at: number, sentences: Api.Sentence[] }, i: number) => Vue.Node} */
+export const Incident = ({ at, sentences }, i) => h("p", { key: i, class: "incident" }, [When(at, at), " ", ...Sentences(sentences)]);
 
 /** @param {Api.History} history */
 function Summary({ summary, incidents }) {
@@ -95,7 +118,7 @@ function textOf({ summary, incidents, steps }, { from, until }) {
   /** @type {(at: number, sentences: Api.Sentence[]) => string} */
   const line = (at, sentences) => `${new Date(at).toISOString()}  ${sentences.map(({ text }) => text).join(" ")}`;
   return [
-    `${self.value ? `${self.value.name}: ` : ""}${new Date(from).toISOString()} to ${new Date(until).toISOString()}`, location.href, "",
+    `${self.value ? `${self.value.name}: ` : ""}${new Date(from).toISOString()} to ${new Date(until).toISOString()}`, ...elsewhere() ? [] : [location.href], "",
     ...summary.map(({ text }) => text), ...incidents.map(({ at, sentences }) => line(at, sentences)), "",
     ...steps.map(({ at, sentence }) => line(at, [sentence])), "",
   ].join("\n");
@@ -104,11 +127,10 @@ function textOf({ summary, incidents, steps }, { from, until }) {
 /**
  * Actions are included for users who may read the audit log.
  *
- * @param {number} from
- * @param {number} until
+ * @param {Period} period
  * @returns {Promise<Api.History>}
  */
-async function historyOf(from, until) {
+async function historyOf({ from, until }) {
   const period = `from=${Math.floor(from)}&until=${Math.ceil(until)}`;
   session.known || await askSession();
   const audited = session.allowed || ["operator", "admin"].includes(session.role);
@@ -138,60 +160,52 @@ const Link = {
   },
 };
 
-export const History = {
+/** @type {(history: Api.History | null | undefined, period: Period) => Vue.Child} */
+const SaveText = (history, period) => history && h("button", {
+  type: "button",
+  class: "button",
+  onClick: () => save(`history-${new Date(period.from).toISOString().slice(0, 16).replaceAll(":", "-")}.txt`, "text/plain;charset=utf-8", textOf(history, period)),
+}, "Save as text");
+
+/** @type {(controls: Vue.Child[], content: Vue.Child) => Vue.Node} */
+const Panel = (controls, content) => h("section", { class: "panel history", "aria-label": "History" }, [
+  h("div", { class: "toolbar" }, [h("h2", "History"), About(), h("span", { class: "gap" }), ...controls]),
+  content,
+]);
+
+/** @param {Api.History} history */
+const Contents = (history) => [Summary(history), Steps(history)];
+
+/** A recording has one period, which cannot be changed or linked to. */
+function OfRecording() {
+  const history = recording()?.history;
+  return history ? Panel([SaveText(history, history)], Contents(history))
+    : Panel([], h("p", { class: "empty" }, machine.explaining ? "Loading…" : "This recording contains no history. The Events page lists its events."));
+}
+
+const OfPeer = {
   setup() {
-    const story = shallowRef(/** @type {Api.History | null} */ (null));
-    const problem = ref("");
-    let closed = false;
-    let asked = 0;
     let before = span();
     const begin = () => { before = span(); };
-    async function ask() {
-      const { from, until } = span();
-      asked += 1;
-      const mine = asked; // a longer span may be answered after a shorter one that was chosen later
-      try {
-        const found = elsewhere() ? recording()?.history ?? null : await historyOf(from, until);
-        if (!closed && mine === asked) {
-          story.value = found;
-          problem.value = found || machine.explaining ? "" : "This recording contains no history. The Events page lists its events.";
-        }
-      } catch (failure) {
-        if (mine === asked) {
-          problem.value = /** @type {Error} */ (failure).message;
-          story.value = null;
-        }
-      }
-    }
-    watch(() => [filter.from, filter.until, length.value, cluster.seq, cluster.listed], () => cluster.listed && !(story.value && filter.until) && ask(), { immediate: true });
-    watch(() => [filter.from, filter.until], ask);
-    watch([() => elsewhere() && recording(), () => machine.explaining], ask);
-    whileLookedAt(() => filter.until || ask(), FRESH_MILLIS, () => link.paused && clock.past == null);
-    onUnmounted(() => { closed = true; });
+    const latest = polled(() => historyOf(span()), FRESH_MILLIS, {
+      subject: () => [filter.from, filter.until, length.value].join(),
+      input: () => filter.until ? "" : [cluster.seq, filter.at].join(),
+      pause: () => filter.until ? Infinity : 0,
+      past: true,
+    });
     return () => {
       const chosen = span();
-      return h("section", { class: "panel history", "aria-label": "History" }, [
-        h("div", { class: "toolbar" }, [
-          h("h2", "History"),
-          About(),
-          h("span", { class: "gap" }),
-          Moment("From", chosen.from, begin, (from) => hold({ from, until: Math.max(from + 60_000, before.until) })),
-          Moment("To", chosen.until, begin, (until) => hold({ from: Math.min(before.from, until - 60_000), until })),
-          h("div", { class: "choices", role: "group", "aria-label": "Time span" }, SPANS.map(([label, millis]) => h("button", {
-            type: "button", key: label, class: "choice", "aria-pressed": String(!filter.from && length.value === millis),
-            onClick: () => { length.value = millis; Object.assign(filter, { from: 0, until: 0 }); },
-          }, label))),
-          h(Link),
-          story.value ? h("button", {
-            type: "button", class: "button", onClick: () => story.value && save(`history-${new Date(chosen.from).toISOString().slice(0, 16).replaceAll(":", "-")}.txt`, "text/plain;charset=utf-8", textOf(story.value, chosen)),
-          }, "Save as text") : null,
-        ]),
-        !story.value ? h("p", { class: "empty" }, problem.value || "Loading…") : [
-          Summary(story.value),
-          h("ol", { class: "log", "aria-label": "Changes, oldest first" }, story.value.steps.slice(0, TOLD).map(Step)),
-          story.value.steps.length > TOLD ? h("p", { class: "found" }, `${(story.value.steps.length - TOLD).toLocaleString(LANGUAGE)} more entries. Select a shorter period to see them.`) : null,
-        ],
-      ]);
+      return Panel([
+        Moment("From", chosen.from, begin, (from) => hold({ from, until: Math.max(from + 60_000, before.until) })),
+        Moment("To", chosen.until, begin, (until) => hold({ from: Math.min(before.from, until - 60_000), until })),
+        h("div", { class: "choices", role: "group", "aria-label": "Time span" }, SPANS.map(([label, millis]) => h("button", {
+          type: "button", key: label, class: "choice", "aria-pressed": String(!filter.from && length.value === millis),
+          onClick: () => { length.value = millis; Object.assign(filter, { from: 0, until: 0 }); },
+        }, label))),
+        h("div", { class: "files" }, [h(Link), SaveText(latest.value.data, chosen), Recordings(chosen)]),
+      ], Loaded(latest.value, "the history", Contents));
     };
   },
 };
+
+export const History = () => elsewhere() ? OfRecording() : h(OfPeer);

@@ -4,9 +4,10 @@ import { computed, h, reactive, ref, shallowRef, watch } from "./lib/vue.js";
 import { recalled, shown } from "./cluster.js";
 import { save } from "./exports.js";
 import { pause } from "./feed.js";
+import { count } from "./figures.js";
 import { filter } from "./filter.js";
 import { checked, countUntil, density, eventsOf, healthAt, MAX_BYTES, stateAt } from "./film.js";
-import { LANGUAGE } from "./language.js";
+import { origin, source } from "./freshness.js";
 import { get, post } from "./requests.js";
 import { put, signals, taken } from "./signals.js";
 import { clock, dayOf, exact, shortTime, timeOfDay } from "./time.js";
@@ -17,7 +18,7 @@ const SPEEDS = [1, 10, 60];
 const PARTS = 120;
 
 
-export const machine = reactive({ open: false, playing: false, speed: 10, problem: "", source: "", explaining: false });
+export const machine = reactive({ open: false, playing: false, speed: 10, problem: "", explaining: false });
 const film = shallowRef(/** @type {(Api.Film & { history?: Api.History }) | null} */ (null));
 const parts = computed(() => (film.value ? density(film.value, PARTS) : []));
 let present = null;
@@ -25,7 +26,7 @@ let timer = 0;
 let settling = 0;
 
 /** Whether a film from a file is shown, of which this server knows nothing. */
-export const elsewhere = () => machine.open && machine.source !== "";
+export const elsewhere = () => origin.value === "recording";
 
 /** Holds the present still and shows a moment of the stored history, or its end. */
 export async function enter(at = 0) {
@@ -45,14 +46,15 @@ export async function enter(at = 0) {
   }
 }
 
-function begin(next, source) {
+function begin(next, fileName) {
   stop();
   if (!machine.open) {
     present = { view: recalled(), signals: taken() };
     pause(true);
   }
   film.value = next;
-  Object.assign(machine, { open: true, source, problem: "", explaining: false });
+  source.recording = fileName;
+  Object.assign(machine, { open: true, problem: "", explaining: false });
   seek(next.until);
 }
 
@@ -136,9 +138,14 @@ export const recording = () => film.value;
 /** What the film tells of one member up to the moment that is shown. */
 export const pastOf = (name) => eventsOf(film.value, name, clock.past);
 
-function saveFilm() {
-  const time = new Date(film.value.until).toISOString().replace(/\.\d+/, "").replaceAll(":", "-");
-  save(`film-${film.value.name ?? "gossip"}-${time}.json`, "application/json", JSON.stringify(film.value));
+function saveFilm(saved) {
+  const time = new Date(saved.until).toISOString().replace(/\.\d+/, "").replaceAll(":", "-");
+  save(`film-${saved.name ?? "gossip"}-${time}.json`, "application/json", JSON.stringify(saved));
+}
+
+function savePeriod({ from, until }) {
+  machine.problem = "";
+  get(`film?explain=true&from=${Math.floor(from)}&until=${Math.ceil(until)}`).then(saveFilm, (failure) => { machine.problem = `Cannot save the recording. ${failure.message}`; });
 }
 
 /** Asks the server for the health and history that a recording lacks. The replay works without them. */
@@ -198,6 +205,14 @@ const FileChoice = {
   },
 };
 
+const Files = (onSave) => [
+  Button("Save recording", onSave, { title: "Download the member list and all events as one file, for example for a bug report" }),
+  h(FileChoice),
+];
+
+/** Buttons that save a period of the peer's history, and open a file. A replay has its own. */
+export const Recordings = (period) => machine.open ? null : Files(() => savePeriod(period));
+
 function Slider() {
   const { from, until } = film.value;
   const most = Math.max(1, ...parts.value.map((part) => part.events));
@@ -231,7 +246,7 @@ function Slider() {
 const Bar = () => [
   h("div", { class: "toolbar" }, [
     h("h2", [h("span", { class: "day" }, dayOf(clock.past)), h("time", { class: "moment", datetime: new Date(clock.past).toISOString(), title: exact(clock.past) }, timeOfDay(clock.past))]),
-    h("span", { class: "found" }, machine.source ? `recording ${machine.source}` : film.value.truncated ? `history begins at ${shortTime(film.value.from)}` : ""),
+    h("span", { class: "found" }, elsewhere() ? `recording ${source.recording}` : film.value.truncated ? `history begins at ${shortTime(film.value.from)}` : ""),
     h("span", { class: "gap" }),
     Button("‹", () => { stop(); step(-1); }, { "aria-label": "Previous event", title: "Previous event" }),
     Button(machine.playing ? "Stop" : "Play", play, { "aria-pressed": String(machine.playing) }),
@@ -243,9 +258,8 @@ const Bar = () => [
   ]),
   Slider(),
   h("div", { class: "toolbar films" }, [
-    Button("Save recording", saveFilm, { title: "Download the member list and all events as one file, for example for a bug report" }),
-    h(FileChoice),
-    h("span", { class: "found" }, `${film.value.events.length.toLocaleString(LANGUAGE)} events. Recordings do not include round-trip times, shared state or metrics.`),
+    Files(() => saveFilm(film.value)),
+    h("span", { class: "found" }, `${count(film.value.events.length, "event")}. Recordings do not include round-trip times, shared state or metrics.`),
   ]),
 ];
 
@@ -253,7 +267,7 @@ const Problem = () => machine.problem ? h("p", { class: "notice", role: "alert" 
 
 export const TimeMachine = {
   setup: () => () => machine.open || machine.problem
-    ? h("section", { class: ["machine", { open: machine.open }], "aria-label": "History replay" }, [machine.open ? Bar() : h("div", { class: "toolbar films" }, [h(FileChoice), Button("Close", forget)]), Problem()])
+    ? h("section", { class: ["machine", { open: machine.open }], "aria-label": "History replay" }, [machine.open ? Bar() : h("div", { class: "toolbar films" }, Button("Close", forget)), Problem()])
     : null,
 };
 

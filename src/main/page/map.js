@@ -6,6 +6,7 @@ import { addressOf, filter, rows, rttOf } from "./filter.js";
 import { groupKey, groupOf, grouped, ROUND_TRIPS, tagKeys } from "./groups.js";
 import { LANGUAGE } from "./language.js";
 import { MemberLink } from "./links.js";
+import { Loaded } from "./loaded.js";
 import { Mark } from "./marks.js";
 import { Name } from "./names.js";
 import { legible, places, RIGHT, rtts, rttText, watchRtts } from "./rtts.js";
@@ -41,18 +42,18 @@ function Groups() {
 }
 
 /** Of many members some are asked for; only of those it is known that they have none. */
-const withoutPlace = (n) => rtts.total > rtts.names.length ? ` Showing a sample of ${rtts.names.length} of ${rtts.total.toLocaleString(LANGUAGE)} live members.`
+const withoutPlace = (n) => rtts.value.total > rtts.value.names.length ? ` Showing a sample of ${rtts.value.names.length} of ${rtts.value.total.toLocaleString(LANGUAGE)} live members.`
   : n ? ` ${n} ${n === 1 ? "member has" : "members have"} no round-trip data.` : "";
 
 /** The outer ring is as far from the middle as the farthest member. */
 const Space = {
   setup() {
-    watchRtts();
-    return () => {
+    const latest = watchRtts();
+    return () => Loaded(latest.value, "the round-trip times", () => {
       const spots = places();
       const drawn = rows.value.filter((member) => spots.has(member.name));
       if (!drawn.length) {
-        return h("p", { class: "empty" }, rtts.problem || "No member has coordinates yet.");
+        return h("p", { class: "empty" }, "No member has coordinates yet.");
       }
       const reach = spots.get(drawn[0].name).reach;
       const shown = drawn.map(({ name }) => spots.get(name));
@@ -70,7 +71,7 @@ const Space = {
         })),
         h("p", { class: "scale" }, `Distance from the center to the outer ring: about ${rttText(reach)} ms. ${withoutPlace(rows.value.length - drawn.length)}`),
       ]);
-    };
+    });
   },
 };
 

@@ -7,6 +7,7 @@ import { filtered, rows, rttOf } from "./filter.js";
 import { byGroup, groupKey, groupOf } from "./groups.js";
 import { LANGUAGE } from "./language.js";
 import { MemberLink } from "./links.js";
+import { Loaded } from "./loaded.js";
 import { meanRtt, rtts, rttText, watchRtts } from "./rtts.js";
 import { Name } from "./names.js";
 import { fold, zonesOf } from "./zones.js";
@@ -32,7 +33,7 @@ const zoneText = (zone) => zone || `no ${groupKey.value}`;
 function pairs(a, b) {
   return a.all.flatMap((from) => b.all.filter((to) => to.member !== from.member).map((to) => {
     const own = measured(from.member, to.member);
-    return { millis: own ?? rtts.rttMillis[from.at]?.[to.at], own: own != null };
+    return { millis: own ?? rtts.value.rttMillis[from.at]?.[to.at], own: own != null };
   })).filter(({ millis }) => millis != null);
 }
 
@@ -60,7 +61,7 @@ function Cell(a, b, mean, focus) {
 }
 
 /** A member of the list that is gone meanwhile has no line. */
-const order = () => rtts.names.map((name, at) => ({ at, member: members.value.get(name) }))
+const order = () => rtts.value.names.map((name, at) => ({ at, member: members.value.get(name) }))
   .filter(({ member }) => member)
   .sort((a, b) => byGroup(a.member, b.member));
 
@@ -108,7 +109,7 @@ function saved() {
   const wanted = new Set(rows.value.map(({ name }) => name));
   return ordered.flatMap((row, i) => ordered.slice(0, i).map((column) => {
     const own = measured(row.member, column.member);
-    const millis = own ?? rtts.rttMillis[row.at]?.[column.at];
+    const millis = own ?? rtts.value.rttMillis[row.at]?.[column.at];
     return { a: column.member.name, b: row.member.name, rttMillis: millis, from: own != null ? "measured" : millis != null ? "coordinates" : "unknown" };
   })).filter(({ a, b }) => wanted.has(a) || wanted.has(b));
 }
@@ -117,7 +118,7 @@ const Legend = (mean) => h("p", { class: "scale" }, [
   mean > 0 ? `Mean ${rttText(mean)} ms. ` : "No member has network coordinates yet. Only this peer's measurements are shown. ",
   mean === 0 ? null : LEVELS.map(([, level]) => h("span", { class: `key is-${level}`, key: level }, WORDS[level])),
   self.value ? h("span", { class: "key own" }, "measured by this peer") : null,
-  rtts.total > rtts.names.length ? ` Showing a sample of ${rtts.names.length} of ${rtts.total.toLocaleString(LANGUAGE)} live members.` : null,
+  rtts.value.total > rtts.value.names.length ? ` Showing a sample of ${rtts.value.names.length} of ${rtts.value.total.toLocaleString(LANGUAGE)} live members.` : null,
 ]);
 
 export const SaveRoundTrips = () => h(Export, { table: "round-trips", columns: ["a", "b", "rttMillis", "from"], rows: saved });
@@ -148,7 +149,7 @@ function pointing() {
     do {
       [row, column] = [row + by[0], column + by[1]];
       next = event.currentTarget.querySelector(`td[data-at="${row},${column}"]`);
-    } while (!next && row >= 0 && column >= 0 && Math.max(row, column) < rtts.names.length);
+    } while (!next && row >= 0 && column >= 0 && Math.max(row, column) < rtts.value.names.length);
     next?.focus();
   };
   const focus = (row, column) => ({
@@ -161,12 +162,12 @@ function pointing() {
 
 export const Matrix = {
   setup() {
-    watchRtts();
+    const latest = watchRtts();
     const { pointed, focus, all } = pointing();
-    return () => {
+    return () => Loaded(latest.value, "the round-trip times", () => {
       const ordered = order();
       if (ordered.length < 2) {
-        return h("p", { class: "empty" }, rtts.problem || "Round-trip times require at least two live members.");
+        return h("p", { class: "empty" }, "Round-trip times require at least two live members.");
       }
       const mean = meanRtt();
       const zones = zonesOf(ordered);
@@ -186,6 +187,6 @@ export const Matrix = {
         h("p", { class: "scale pointed" }, [pointed.value || "Hover over a cell for details, or use the arrow keys.", h("span", { class: "gap" }), FoldAll(zones)]),
         Legend(mean),
       ]);
-    };
+    });
   },
 };

@@ -1,18 +1,21 @@
 // @ts-nocheck
 // One member: what is the matter with it and what helps, what became of it, and what it says about itself.
-import { computed, h, nextTick, onMounted, onUnmounted, ref, shallowRef, watch } from "./lib/vue.js";
+import { computed, h, nextTick, onMounted, ref } from "./lib/vue.js";
 import { editTag } from "./actions.js";
 import { causeOf, lastOf } from "./causes.js";
 import { copied } from "./clipboard.js";
 import { cluster, members } from "./cluster.js";
-import { link, whileLookedAt } from "./feed.js";
 import { Export } from "./exports.js";
 import { addressOf, filter, tabOf, turn, rttOf } from "./filter.js";
+import { emptyText, origin } from "./freshness.js";
+import { incidentsOf } from "./incidents.js";
 import { LANGUAGE } from "./language.js";
-import { elsewhere, pastOf } from "./machine.js";
+import { Loaded } from "./loaded.js";
+import { NotKept, pastOf } from "./machine.js";
 import { eventLook, Mark } from "./marks.js";
 import { Name, visible } from "./names.js";
 import { MemberActions } from "./panel.js";
+import { polled } from "./polling.js";
 import { prose } from "./prose.js";
 import { get, getOfMember } from "./requests.js";
 import { besideKeys, changeable, isInternal, SharedKeys, written } from "./shared.js";
@@ -24,43 +27,23 @@ import { Witnesses } from "./witnesses.js";
 import { Workload } from "./workload.js";
 
 const FRESH_MILLIS = 5000;
-const UNSTABLE = 1; // a penalty from which on coming and going is worth a word
 const WAYS = { ping: "ping", indirect: "indirect ping", tcp: "TCP ping", watch: "monitoring connection", connect: "connection" };
 const OUTCOMES = { silent: "no response", nack: "no response to the relay", refused: "refused", ended: "closed", answered: "responded" };
 const MOMENT = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3} /; // in front of the server's sentences
 
-/** What the server tells of one member beyond the list; asked for again when it changes, and now and then. */
-function toldOf(name) {
-  const told = shallowRef({ why: null, problem: "", entries: [] });
-  let closed = false;
-  async function ask() {
-    if (elsewhere()) {
-      told.value = { why: { sentences: [], events: pastOf(name) }, problem: "", entries: [] };
-      return;
-    }
-    if (clock.past != null) {
-      const at = Math.floor(clock.past);
-      const why = await getOfMember(name, "why", { at: String(at) }).catch(() => ({ sentences: [], events: pastOf(name) }));
-      if (!closed && clock.past != null) {
-        told.value = { why, problem: "", entries: [] };
-      }
-      return;
-    }
-    const [why, state] = await Promise.allSettled([getOfMember(name, "why"), get(`state?peer=${encodeURIComponent(name)}`)]);
-    if (!closed && clock.past == null) {
-      told.value = {
-        why: why.value ?? null,
-        problem: why.reason?.message ?? "",
-        entries: (state.value?.entries ?? []).filter((entry) => !entry.deleted),
-      };
-    }
-  }
-  const known = () => [cluster.run, members.value.get(name)?.state, members.value.get(name)?.incarnation, cluster.listed, clock.past, written.value];
-  watch(known, () => cluster.listed && ask(), { immediate: true });
-  whileLookedAt(ask, FRESH_MILLIS, () => link.paused && clock.past == null);
-  onUnmounted(() => { closed = true; });
-  return told;
+/** Changes when what the server tells of a member is likely to. */
+const changeOf = (name) => [cluster.run, members.value.get(name)?.state, members.value.get(name)?.incarnation].join();
+
+/** The member's events, with the server's sentences. A replay shows the events of its recording until those arrive. */
+function whyOf(name) {
+  const newestPast = () => origin.value === "peer" ? null : pastOf(name).at(-1);
+  const latest = polled(() => getOfMember(name, "why", clock.past == null ? {} : { at: String(Math.floor(clock.past)) }), FRESH_MILLIS,
+    { input: () => changeOf(name), subject: () => [newestPast()?.run, newestPast()?.seq].join(), past: true });
+  return computed(() => origin.value === "peer" ? latest.value : { data: latest.value.data ?? { sentences: [], events: pastOf(name) }, problem: "" });
 }
+
+const stateOf = (name) => polled(() => get(`state?peer=${encodeURIComponent(name)}`).then(({ entries = [] }) => entries.filter(({ deleted }) => !deleted)),
+  FRESH_MILLIS, { input: () => [changeOf(name), written.value].join() });
 
 const Copy = {
   props: ["text", "what"],
@@ -93,7 +76,7 @@ const Facts = (member) => h("dl", { class: "facts" }, [
 ]);
 
 /** `{ tone, text, next }`: the answer to "what is the matter with it?". */
-function answer(member, events) {
+function answer(member, events, flapping) {
   const newest = [...events].reverse();
   if (member.state === "failed") {
     const { cause, next } = causeOf(member, lastOf(member, newest) ?? lastOf(member));
@@ -108,14 +91,14 @@ function answer(member, events) {
   }
   const notes = [
     member.away > peerNow() ? `In maintenance until ${shortTime(member.away)}. Alerts for this member are suppressed.` : "",
-    member.penalty >= UNSTABLE ? "This member is flapping: its state has changed repeatedly." : "",
+    flapping ? "This member is flapping: it has failed and come back repeatedly." : "",
     differing.value.has(member.name) ? "Its membership view differs from this peer's." : "",
   ].filter(Boolean);
   return notes.length ? { tone: "suspect", text: notes.join(" ") } : null;
 }
 
-function Answer(member, events) {
-  const found = answer(member, events);
+function Answer(member, events, flapping) {
+  const found = answer(member, events, flapping);
   return found && h("div", { class: ["answer", `tone-${found.tone ?? member.state}`] }, [
     h("p", { class: "present" }, found.text),
     found.next ? h("p", { class: "next" }, [h("span", { class: "arrow", "aria-hidden": "true" }, "→"), found.next]) : null,
@@ -160,15 +143,11 @@ function Step(event, sentence) {
   ]);
 }
 
-function Steps({ why, problem }) {
-  if (!why) {
-    return h("p", { class: "empty" }, problem || "Loading…");
-  }
-  const { events, sentences } = why;
+function Steps({ events, sentences }) {
   const told = sentences.length === events.length + 1 ? sentences.slice(1).map((text) => text.replace(MOMENT, "")) : [];
   return events.length
     ? h("ol", { class: "log steps-of-one", tabindex: 0, "aria-label": "Member events, newest first" }, events.map((event, i) => Step(event, told[i])).reverse())
-    : h("p", { class: "empty" }, "No events since the dashboard started.");
+    : h("p", { class: "empty" }, emptyText("No events since the dashboard started.", "No events were recorded up to this moment."));
 }
 
 const Part = (title, beside, ...content) => h("section", { class: "panel", "aria-label": title, key: title },
@@ -197,38 +176,45 @@ const Head = (name, member) => h("div", { class: "member-head" }, [
   ]),
 ]);
 
-function Keys(name, entries) {
-  const own = entries.filter(({ key }) => !isInternal(key));
+function KeyTables(name, entries) {
   const internal = entries.filter(({ key }) => isInternal(key));
-  return Part("Shared state", besideKeys(name, entries), SharedKeys(name, own),
-    internal.length ? h("details", { class: "internal" }, [h("summary", `Internal (${internal.length})`), SharedKeys(name, internal)]) : null);
+  return [
+    SharedKeys(name, entries.filter(({ key }) => !isInternal(key))),
+    internal.length ? h("details", { class: "internal" }, [h("summary", `Internal (${internal.length})`), SharedKeys(name, internal)]) : null,
+  ];
 }
+
+const Keys = (name, state) => Part("Shared state", besideKeys(name, state.data ?? []),
+  origin.value === "peer" ? Loaded(state, "the shared state", (entries) => KeyTables(name, entries)) : h(NotKept, { what: "shared state" }));
 
 export const MemberPage = {
   props: ["name"],
   setup(props) {
-    const told = toldOf(props.name);
+    const why = whyOf(props.name);
+    const state = stateOf(props.name);
+    const incidents = incidentsOf(props.name);
     const member = computed(() => members.value.get(props.name));
     return () => {
-      const { why, entries } = told.value;
-      const events = why?.events ?? [];
+      const events = why.value.data?.events ?? [];
+      const Incidents = incidents.draw();
       if (!member.value) {
         return cluster.listed ? h("div", { class: "member" }, [
           Head(props.name),
           h("p", { class: "empty" }, "Member not found."),
-          events.length ? Part("History", null, Steps(told.value)) : null,
+          events.length ? Part("History", null, Steps(why.value.data)) : null,
         ]) : null;
       }
       return h("div", { class: "member", role: "region", "aria-labelledby": "member" }, [
         Head(props.name, member.value),
-        Answer(member.value, events),
+        Answer(member.value, events, incidents.isFlapping()),
         h("div", { class: "columns" }, [
           h("div", { class: "stack-of-parts" }, [
+            Incidents && Part("Recent incidents", null, Incidents),
             clock.past == null && !["failed", "left"].includes(member.value.state) ? h(Workload, { name: props.name }) : null,
-            Part("History", events.length ? SavedEvents(() => [...events].reverse()) : null, Steps(told.value),
+            Part("History", events.length ? SavedEvents(() => [...events].reverse()) : null, Loaded(why.value, "the events", Steps),
               clock.past == null && !member.value.self ? h(Witnesses, { name: props.name, attempts: Attempts }) : null),
           ]),
-          h("div", { class: "stack-of-parts" }, [Facts(member.value), Keys(props.name, entries)]),
+          h("div", { class: "stack-of-parts" }, [Facts(member.value), Keys(props.name, state.value)]),
         ]),
       ]);
     };

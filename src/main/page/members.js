@@ -2,11 +2,12 @@
 // The live table of members, and the same members as dense tiles.
 import { computed, h, onMounted, onUnmounted, ref } from "./lib/vue.js";
 import { Chunk, chunksOf } from "./chunks.js";
-import { cluster, members, self } from "./cluster.js";
+import { members, self } from "./cluster.js";
 import { Counts } from "./counts.js";
 import { Everyone, SaveShared } from "./everyone.js";
 import { Export } from "./exports.js";
 import { addressOf, clearFilter, COLUMNS, filter, filtered, rows, rttOf, sortBy, tagColumn, tagTexts } from "./filter.js";
+import { emptyText } from "./freshness.js";
 import { commonTags, tagKeys } from "./groups.js";
 import { LANGUAGE } from "./language.js";
 import { About, rowLink } from "./links.js";
@@ -138,15 +139,11 @@ const saved = (kind) => rows.value.map((member) => ({
 
 export const SaveMembers = () => h(Export, { table: "members", columns: () => [...SAVED, ...tagKeys.value.map((key) => `tag.${key}`)], rows: saved });
 
-function Empty() {
-  if (!cluster.listed) {
-    return h("p", { class: "empty" }, "Loading members…");
-  }
-  return h("p", { class: "empty" }, [
-    "No members match the filter. ",
-    h("button", { type: "button", class: "plain", onClick: clearFilter }, "Show all"),
-  ]);
-}
+export const noMembers = () => members.value.size ? "No members match the filter." : emptyText("No members are known.", "No members were known at this moment.");
+
+const Empty = () => h("p", { class: "empty" }, [
+  noMembers(), members.value.size ? [" ", h("button", { type: "button", class: "plain", onClick: clearFilter }, "Show all")] : null,
+]);
 
 const toggled = (key) => filter.columns.includes(key) ? filter.columns.filter((other) => other !== key) : [...filter.columns, key];
 

@@ -1,11 +1,12 @@
 // The members by zone, with their state and what they run: Raft roles, singletons and shares of keys.
 import { h } from "./lib/vue.js";
-import { cluster, members, STATES } from "./cluster.js";
+import { members, STATES } from "./cluster.js";
 import { count, number, percent, Share } from "./figures.js";
 import { hrefOfPage, turn } from "./filter.js";
 import { collator, PLACES, tagKeys } from "./groups.js";
 import { rowLink } from "./links.js";
 import { Mark } from "./marks.js";
+import { noMembers } from "./members.js";
 import { visible } from "./names.js";
 import { StateLabel } from "./parts.js";
 import { peerNow } from "./time.js";
@@ -159,7 +160,7 @@ export function Picture({ services, raft }) {
       zones.length > ZONES ? MoreLink("map", count(zones.length - ZONES, "more group")) : null,
       MoreLink("members", "All members"),
     ]),
-    !cluster.listed ? h("p", { class: "empty" }, "Loading members…") : h("div", { class: "places" }, zones.slice(0, ZONES).map(({ zone, list, bad }) =>
+    !members.value.size ? h("p", { class: "empty" }, noMembers()) : h("div", { class: "places" }, zones.slice(0, ZONES).map(({ zone, list, bad }) =>
       h("div", { key: zone, class: ["zone", { troubled: bad }] }, [
         tag ? h("h3", [h("bdi", zone ? visible(zone) : `no ${tag}`), dense ? h("span", { class: "found" }, countsOf(list)) : null]) : null,
         dense ? Summary(list, roles) : h("ul", list.map((member) => Row(member, roles.get(member.name), true))),

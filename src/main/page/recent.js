@@ -1,8 +1,8 @@
 // The overview's recent events, where user events cannot displace a membership change.
 import { h } from "./lib/vue.js";
-import { cluster, events, noticesDropped } from "./cluster.js";
+import { events, noticesDropped } from "./cluster.js";
 import { MoreLink } from "./picture.js";
-import { Item } from "./timeline.js";
+import { Item, noEvents } from "./timeline.js";
 
 const ROWS = 6;
 
@@ -31,5 +31,5 @@ function rows() {
 export const RecentEvents = () => h("section", { class: "panel events", "aria-label": "Recent events" }, [
   h("div", { class: "toolbar" }, [h("h2", "Recent events"), h("span", { class: "gap" }), MoreLink("events", "All events")]),
   events.value.length ? h("ol", { class: "log", "aria-label": "Events, newest first" }, rows())
-    : h("p", { class: "empty" }, cluster.listed ? "No events since the server started." : "Loading…"),
+    : h("p", { class: "empty" }, noEvents()),
 ]);

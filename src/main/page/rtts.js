@@ -1,36 +1,23 @@
 // @ts-nocheck
 // Round trips between all pairs: asked for while somebody looks at them.
-import { onMounted, reactive, watch } from "./lib/vue.js";
-import { whileLookedAt } from "./feed.js";
-import { onMemberChange } from "./followed.js";
+import { computed } from "./lib/vue.js";
 import { groupKey } from "./groups.js";
+import { polled, unpolled } from "./polling.js";
 import { get } from "./requests.js";
 
 const REFRESH_MILLIS = 10_000;
 
-const NONE = { names: [], total: 0, rttMillis: [], problem: "Asking.", asked: false };
+const NONE = { names: [], total: 0, rttMillis: [] };
+const latest = unpolled();
 
-export const rtts = reactive({ ...NONE });
-onMemberChange(() => Object.assign(rtts, NONE));
-
-async function ask() {
-  try {
-    Object.assign(rtts, await get(`rtts?by=${encodeURIComponent(groupKey.value)}`), { problem: "", asked: true });
-  } catch (failure) {
-    rtts.problem = failure.message;
-  }
-}
+export const rtts = computed(() => latest.value.data ?? NONE);
 
 /** For the life of the component that calls it. */
-export function watchRtts() {
-  watch(groupKey, ask);
-  onMounted(ask);
-  whileLookedAt(ask, REFRESH_MILLIS);
-}
+export const watchRtts = () => polled(() => get(`rtts?by=${encodeURIComponent(groupKey.value)}`), REFRESH_MILLIS, { into: latest, input: () => groupKey.value });
 
 /** Of all pairs that have one. */
 export function meanRtt() {
-  const known = rtts.rttMillis.flatMap((row, i) => row.filter((cell, j) => j < i && cell != null));
+  const known = rtts.value.rttMillis.flatMap((row, i) => row.filter((cell, j) => j < i && cell != null));
   return known.length ? known.reduce((sum, cell) => sum + cell, 0) / known.length : 0;
 }
 
@@ -42,12 +29,12 @@ export const rttText = (millis) => millis == null ? "–" : millis === 0 ? "0" :
  * whose round trips are all unknown has none.
  */
 export function places() {
-  const known = rtts.rttMillis.map((row, i) => row.some((cell, j) => i !== j && cell != null));
+  const known = rtts.value.rttMillis.map((row, i) => row.some((cell, j) => i !== j && cell != null));
   const placed = (cell, i) => known[i];
-  const names = rtts.names.filter(placed);
+  const names = rtts.value.names.filter(placed);
   const n = names.length;
   const mean = meanRtt();
-  const square = rtts.rttMillis.filter(placed).map((row) => row.filter(placed).map((cell) => (cell ?? mean) ** 2));
+  const square = rtts.value.rttMillis.filter(placed).map((row) => row.filter(placed).map((cell) => (cell ?? mean) ** 2));
   const rowMean = square.map((row) => row.reduce((sum, cell) => sum + cell, 0) / n);
   const all = rowMean.reduce((sum, cell) => sum + cell, 0) / n;
   const centred = square.map((row, i) => row.map((cell, j) => -(cell - rowMean[i] - rowMean[j] + all) / 2));

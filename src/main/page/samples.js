@@ -1,27 +1,22 @@
 // @ts-nocheck
 // The last hour of what the peer counts, as the server has sampled it; asked for while somebody looks.
-import { onMounted, shallowRef } from "./lib/vue.js";
-import { whileLookedAt } from "./feed.js";
-import { followed, onMemberChange } from "./followed.js";
+import { computed } from "./lib/vue.js";
+import { polled, unpolled } from "./polling.js";
 import { get } from "./requests.js";
 
 const REFRESH_MILLIS = 5000;
 const KEPT_MILLIS = 3_600_000;
 const GROUPS = ["rates", "gauges", "p50", "p99"];
-const NONE = { times: [], rows: new Map(), problem: "Asking.", asked: false };
+const NONE = { times: [], rows: new Map() };
+const latest = unpolled();
 
 /** `rows` holds for each `group:name` a value for each of `times`, null where none is known. */
-export const samples = shallowRef(NONE);
-onMemberChange(() => { samples.value = NONE; });
+export const samples = computed(() => latest.value.data ?? NONE);
 
 async function ask() {
   const known = samples.value;
   const last = known.times.at(-1) ?? 0;
-  const { changes } = followed;
-  const next = await get(last ? `samples?since=${last}` : "samples").then((page) => joined(known, page), (failure) => ({ ...known, problem: failure.message }));
-  if (changes === followed.changes) {
-    samples.value = next;
-  }
+  return joined(known, await get(last ? `samples?since=${last}` : "samples"));
 }
 
 /** Only what is new: an answer to an older question may come late. */
@@ -45,11 +40,8 @@ function joined(known, answer) {
     const before = known.rows.get(key)?.slice(drop) ?? old.map(absent);
     rows.set(key, before.concat(came.get(key) ?? page.times.map(absent)));
   }
-  return { times: old.concat(page.times), rows, problem: "", asked: true };
+  return { times: old.concat(page.times), rows };
 }
 
 /** For the life of the component that calls it. */
-export function watchSamples() {
-  onMounted(ask);
-  whileLookedAt(ask, REFRESH_MILLIS);
-}
+export const watchSamples = () => polled(ask, REFRESH_MILLIS, { into: latest, past: true });

@@ -7,12 +7,13 @@ import { withCommands } from "./health.js";
 import { Jobs } from "./jobs.js";
 import { BusiestKeys, KeyLookup } from "./keys.js";
 import { About, MemberLink, Names } from "./links.js";
+import { Loaded } from "./loaded.js";
 import { NotKept } from "./machine.js";
 import { visible } from "./names.js";
 import { nameCell, Notice, Part, ServiceState, StateLabel, Table } from "./parts.js";
 import { prose } from "./prose.js";
 import { askSession, session } from "./session.js";
-import { clock, Dash, exact, longTime, timeOfDay } from "./time.js";
+import { clock, Dash, exact, longTime } from "./time.js";
 import { Coverage, millisText, rateText, Sparkline, Traffic, Trend } from "./traffic.js";
 
 const IN_DETAIL = 4; // keyed services; more are listed in a table that links to each
@@ -171,15 +172,9 @@ export const ServicesPage = {
   setup() {
     const services = polledServices();
     onMounted(askSession);
-    return () => {
-      const { data, at, problem } = services.value;
-      return h("section", { class: "panel cluster-page services-page", "aria-label": "Services" }, [
-        h("div", { class: "toolbar" }, [h("h2", "Services"), h(About)]),
-        clock.past != null ? h(NotKept, { what: "keyed services or singleton verticles" }) : [
-          problem ? Notice("stale", "Cannot load the services", problem, data ? ` The figures below are from ${timeOfDay(at)}.` : "") : null,
-          data ? Listing(data) : problem ? null : h("p", { class: "empty" }, "Loading…"),
-        ],
-      ]);
-    };
+    return () => h("section", { class: "panel cluster-page services-page", "aria-label": "Services" }, [
+      h("div", { class: "toolbar" }, [h("h2", "Services"), h(About)]),
+      clock.past != null ? h(NotKept, { what: "keyed services or singleton verticles" }) : Loaded(services.value, "the services", Listing),
+    ]);
   },
 };

@@ -3,16 +3,17 @@
 import { computed, reactive } from "./lib/vue.js";
 import { onMemberChange } from "./followed.js";
 
-/** `known` once the peer has told its numbers; `agreement` is null if they say nothing about it. */
+/** `known` once the peer has told its numbers; `agreement` is null if they say nothing about it. `healthBasis` stands for the member list at the time of the health request. */
 export const signals = reactive(nothing());
 onMemberChange(() => put(nothing()));
 
 /**
  * @returns {{ known: boolean, agreement: Api.Stats["agreement"] | null, problems: string[], notReady: string, health: Api.ClusterHealth | null, healthProblem: string,
+ *   healthBasis: string,
  *   voting: Api.Stats["voting"] | null, quorumLoss: Api.Stats["quorumLoss"] | null, dataConflict: Api.Stats["dataConflict"] | null }}
  */
 function nothing() {
-  return { known: false, agreement: null, problems: [], notReady: "", health: null, healthProblem: "", voting: null, quorumLoss: null, dataConflict: null };
+  return { known: false, agreement: null, problems: [], notReady: "", health: null, healthProblem: "", healthBasis: "", voting: null, quorumLoss: null, dataConflict: null };
 }
 
 /** The same set as long as it holds the same names. */

@@ -113,7 +113,7 @@ export function pointing() {
     clearTimeout(timer);
     show("", {});
   });
-  watch([rows, groupKey, () => filter.by, () => rtts.names], draw);
+  watch([rows, groupKey, () => filter.by, () => rtts.value.names], draw);
   watch([() => clock.past, () => self.value?.name], () => want(""), { immediate: true });
   const all = {
     ref: root, onMouseover: point, onFocusin: point, onMouseleave: () => want(nameAt(document.activeElement)), onFocusout: () => want(""),

@@ -1,9 +1,10 @@
 // @ts-nocheck
 // Events in time: a strip that shows when much happened, and the list that says what.
 import { computed, h, shallowRef } from "./lib/vue.js";
-import { cluster, events } from "./cluster.js";
+import { events } from "./cluster.js";
 import { Export } from "./exports.js";
-import { addressOf, filter, textMatches } from "./filter.js";
+import { addressOf, textMatches } from "./filter.js";
+import { emptyText } from "./freshness.js";
 import { About, rowLink } from "./links.js";
 import { eventLook, Mark } from "./marks.js";
 import { Search } from "./members.js";
@@ -102,8 +103,7 @@ export const SavedEvents = (list) => h(Export, {
     ({ at: isoOf(at), type, name: member.name, state: member.state, incarnation: member.incarnation, reason, run, seq })),
 });
 
-const nothing = () => !cluster.listed ? "Loading…"
-  : filter.text ? "No events match the filter." : "No events since the server started.";
+export const noEvents = () => emptyText("No events since the server started.", "No events were recorded up to this moment.");
 
 export const Events = () => h("section", { class: "panel events", "aria-label": "Events" }, [
   h("div", { class: "toolbar" }, [
@@ -114,5 +114,5 @@ export const Events = () => h("section", { class: "panel events", "aria-label": 
   events.value.length ? h(Strip) : null,
   matching.value.length
     ? h("ol", { class: "log", tabindex: 0, "aria-label": "Events, newest first" }, matching.value.map((event) => Item(event)))
-    : h("p", { class: "empty" }, nothing()),
+    : h("p", { class: "empty" }, events.value.length ? "No events match the filter." : noEvents()),
 ]);

@@ -1,18 +1,18 @@
 // @ts-nocheck
 // The view of views: who holds whom alive, as each says itself; what contradicts is lit.
-import { computed, h, onMounted, shallowRef } from "./lib/vue.js";
+import { computed, h } from "./lib/vue.js";
 import { members } from "./cluster.js";
 import { Export } from "./exports.js";
-import { whileLookedAt } from "./feed.js";
 import { rows } from "./filter.js";
-import { onMemberChange } from "./followed.js";
 import { collator } from "./groups.js";
 import { LANGUAGE } from "./language.js";
 import { MemberLink } from "./links.js";
+import { Loaded } from "./loaded.js";
 import { Mark } from "./marks.js";
 import { Name } from "./names.js";
 import { compare, KEY } from "./opinions.js";
 import { lostTogether } from "./outage.js";
+import { polled, unpolled } from "./polling.js";
 import { get } from "./requests.js";
 import { differing, signals } from "./signals.js";
 import { Ago, isoOf } from "./time.js";
@@ -24,21 +24,12 @@ const WORDS = { alive: "alive", not: "not alive", unknown: "not reported", itsel
 const LIT = { "one-way": "one-way link", differs: "differs from the majority", "": "" };
 const SHAPES = { alive: "alive", not: "failed", unknown: "reap" };
 
-const LOADING = { entries: [], problem: "Loading…", asked: false };
-const told = shallowRef(LOADING);
-onMemberChange(() => { told.value = LOADING; });
+const told = unpolled();
 
-async function ask() {
-  try {
-    const state = await get(`state?only=${KEY}`);
-    told.value = { entries: state.entries.filter((entry) => entry.key === KEY), problem: "", asked: true };
-  } catch (failure) {
-    told.value = { ...told.value, problem: failure.message };
-  }
-}
+const ask = () => get(`state?only=${KEY}`).then(({ entries }) => entries.filter(({ key }) => key === KEY));
 
 const compared = computed(() => {
-  const { observers, at } = compare(members.value, told.value.entries, signals.agreement?.view ?? "",
+  const { observers, at } = compare(members.value, told.value.data ?? [], signals.agreement?.view ?? "",
     (name) => signals.agreement != null && !differing.value.has(name));
   const wanted = new Set(rows.value.map((member) => member.name));
   const pairs = observers.filter(({ speaks }) => speaks).flatMap(({ member: a }) => [...members.value.values()]
@@ -137,13 +128,9 @@ export const saveViews = () => h(Export, {
 
 export const ViewOfViews = {
   setup() {
-    onMounted(ask);
-    whileLookedAt(ask, REFRESH_MILLIS);
-    return () => {
+    polled(ask, REFRESH_MILLIS, { into: told });
+    return () => Loaded(told.value, "the views", () => {
       const { observers, subjects, pairs, at, left } = compared.value;
-      if (!told.value.asked) {
-        return h("p", { class: "empty" }, told.value.problem);
-      }
       return h("div", { class: "views" }, [
         h("p", { class: "verdict", role: "status" }, verdict(compared.value)),
         pairs.length ? Findings(pairs) : null,
@@ -156,6 +143,6 @@ export const ViewOfViews = {
         observers.some(({ word }) => word) ? Legend(left) : null,
         !observers.length && left ? h("p", { class: "scale" }, `Above ${DRAWN_AT_MOST} members, only disagreements are shown. Search for members to see their rows.`) : null,
       ]);
-    };
+    });
   },
 };

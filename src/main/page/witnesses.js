@@ -7,7 +7,7 @@ import { Mark } from "./marks.js";
 import { prose } from "./prose.js";
 import { getOfMember } from "./requests.js";
 import { sentence } from "./signals.js";
-import { exact, shortTime } from "./time.js";
+import { exact, peerNow, shortTime, timeOfDay } from "./time.js";
 
 /** @typedef {(attempts: Attempt[]) => Vue.Node} DrawAttempts */
 
@@ -60,19 +60,22 @@ export const Witnesses = {
   /** @param {{ name: string, attempts: DrawAttempts }} props */
   setup(props) {
     const told = shallowRef(/** @type {Api.WhyOthers | { problem: string } | null} */ (null));
+    let answeredAt = 0;
     let open = false;
     let closed = false;
     async function ask() {
       const answer = await getOfMember(props.name, "why/others").catch((problem) => ({ problem: problem.message }));
       if (!closed) {
+        answeredAt = peerNow();
         told.value = answer;
       }
     }
     watch(() => members.value.get(props.name)?.state, () => open && ask());
     onUnmounted(() => { closed = true; });
-    return () => h("details", { class: "witnesses", onToggle: (/** @type {Event} */ event) => { open = /** @type {HTMLDetailsElement} */ (event.target).open; open && ask(); } }, [
+    return () => h("details", { class: "witnesses", onToggle: (/** @type {Event} */ event) => { open = /** @type {HTMLDetailsElement} */ (event.target).open; told.value = null; open && ask(); } }, [
       h("summary", "Reports from other members"),
-      !told.value ? h("p", { class: "found" }, "Querying members…") : "problem" in told.value ? h("p", { class: "found" }, told.value.problem) : Told(told.value, props.attempts),
+      !told.value ? h("p", { class: "found" }, "Querying members…") : "problem" in told.value ? h("p", { class: "found" }, told.value.problem)
+        : [Told(told.value, props.attempts), h("p", { class: "footnote" }, `Queried at ${timeOfDay(answeredAt)}.`)],
     ]);
   },
 };

@@ -1,6 +1,7 @@
 // What one member runs: its keyed services, singletons, locks and event bus addresses.
 import { defineComponent, h } from "./lib/vue.js";
 import { number, percent } from "./figures.js";
+import { Loaded } from "./loaded.js";
 import { nameCell, Part, ServiceState } from "./parts.js";
 import { polled } from "./polling.js";
 import { getOfMember } from "./requests.js";
@@ -35,10 +36,7 @@ export const Workload = defineComponent({
   props: { name: { type: String, required: true } },
   setup(props) {
     const workload = polled(/** @returns {Promise<Api.MemberServices>} */ () => getOfMember(props.name, "services"), REFRESH_MILLIS);
-    return () => {
-      const { data, problem } = workload.value;
-      return problem ? h("p", { class: "footnote", role: "status" }, `Cannot load the services of this member. ${problem}`)
-        : data && h("div", { class: "cluster-parts workload" }, Parts(data));
-    };
+    return () => workload.value.data || workload.value.problem
+      ? h("div", { class: "cluster-parts workload" }, [Loaded(workload.value, "the services of this member", Parts)]) : null;
   },
 });

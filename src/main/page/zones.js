@@ -11,7 +11,7 @@ const chosen = (group) => filter.zones.find((choice) => choice.slice(1) === grou
 
 export function isFolded(group) {
   const choice = chosen(group);
-  return choice == null ? rtts.total > OPEN_UP_TO : choice.startsWith("-");
+  return choice == null ? rtts.value.total > OPEN_UP_TO : choice.startsWith("-");
 }
 
 export function fold(groups, folded) {
