@@ -13,6 +13,7 @@ import { get } from "./requests.js";
 import { isInternal, written } from "./shared.js";
 import { differing, signals } from "./signals.js";
 import { Dash, exact, timeOfDay } from "./time.js";
+import { versionOf } from "./versions.js";
 
 const REFRESH_MILLIS = 2000;
 const CHARACTERS_PER_MILLISECOND = 100; // a long response is requested less often
@@ -43,7 +44,7 @@ const shared = computed(() => {
 });
 
 /** Simulated members, and those of other programs, have no version that we know. */
-const versioned = computed(() => rows.value.some(({ version }) => version));
+const versioned = computed(() => rows.value.some(versionOf));
 
 /** @param {Api.State | undefined} entry */
 const Value = (entry) => !entry ? h(Dash) : h("code", { title: entry.since ? `Updated ${exact(entry.since)}` : null }, typeof entry.value === "string" ? entry.value : JSON.stringify(entry.value));
@@ -75,7 +76,7 @@ function Row(member) {
   return h("tr", { key: member.name, "data-member": member.name }, [
     h("th", { scope: "row" }, h(MemberLink, { name: member.name })),
     h("td", Sees(member, entries?.get(KEY))),
-    versioned.value ? h("td", member.version || h(Dash)) : null,
+    versioned.value ? h("td", versionOf(member) || h(Dash)) : null,
     h("td", Settings(member)),
     shared.value.keys.map((key) => h("td", { key }, Value(entries?.get(key)))),
   ]);
@@ -87,8 +88,8 @@ const keyColumns = () => columnsFor(shared.value.keys, SAVED, "state.");
 export const SaveShared = () => h(Export, {
   table: "shared-state",
   columns: () => [...SAVED, ...keyColumns()],
-  rows: () => rows.value.map(({ name, version }) => ({
-    member: name, version, ...Object.fromEntries(keyColumns().map((column, i) => [column, shared.value.of.get(name)?.get(shared.value.keys[i])?.value])),
+  rows: () => rows.value.map((member) => ({
+    member: member.name, version: versionOf(member), ...Object.fromEntries(keyColumns().map((column, i) => [column, shared.value.of.get(member.name)?.get(shared.value.keys[i])?.value])),
   })),
 });
 

@@ -2,6 +2,7 @@
 // What is shown of the list, kept in the address of the page.
 import { computed, reactive, watch } from "./lib/vue.js";
 import { members, STATES } from "./cluster.js";
+import { versionOf } from "./versions.js";
 
 const SEVERITY = { failed: 0, suspect: 1, leaving: 2, alive: 3, left: 4 };
 const TAG = "tag:"; // in front of a column that shows one tag
@@ -16,7 +17,7 @@ export const COLUMNS = [
   { key: "state", label: "State", of: (member) => SEVERITY[member.state] },
   { key: "since", label: "Since", number: true, of: (member) => -member.since },
   { key: "rtt", label: "RTT (ms)", number: true, of: rttOf },
-  { key: "version", label: "Version", of: (member) => member.version ?? "" },
+  { key: "version", label: "Version", of: (member) => versionOf(member) ?? "" },
   { key: "incarnation", label: "Incarnation", number: true, of: (member) => member.incarnation },
   { key: "tags", label: "Tags", of: (member) => tagTexts(member).join(" ") },
 ];

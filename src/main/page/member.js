@@ -5,6 +5,7 @@ import { editTag } from "./actions.js";
 import { causeOf, lastOf } from "./causes.js";
 import { copied } from "./clipboard.js";
 import { cluster, members } from "./cluster.js";
+import { watchDrift } from "./drift.js";
 import { Export } from "./exports.js";
 import { addressOf, filter, tabOf, turn, rttOf } from "./filter.js";
 import { emptyText, origin } from "./freshness.js";
@@ -22,6 +23,7 @@ import { besideKeys, changeable, isInternal, SharedKeys, written } from "./share
 import { differing, signals } from "./signals.js";
 import { Ago, clock, Dash, exact, isoOf, longTime, peerNow, shortTime, timeOfDay } from "./time.js";
 import { SavedEvents } from "./timeline.js";
+import { versionOf, watchVersions } from "./versions.js";
 import { partOf } from "./voting.js";
 import { Witnesses } from "./witnesses.js";
 import { Workload } from "./workload.js";
@@ -66,7 +68,7 @@ const Vote = (part) => part && Fact("Raft voter", [part.votes ? `since ${shortTi
 /** In full, however long: nowhere else can they be read. */
 const Facts = (member) => h("dl", { class: "facts" }, [
   Fact("Address", [h("code", addressOf(member)), " ", h(Copy, { text: addressOf(member), what: "address" })]),
-  member.version ? Fact("Version", member.version) : null,
+  versionOf(member) ? Fact("Version", versionOf(member)) : null,
   rttOf(member) == null ? null : Fact("Round-trip time", `${member.rttMillis < 10 ? member.rttMillis.toFixed(2) : Math.round(member.rttMillis)} ms`, "Response time of the latest ping"),
   Fact("Incarnation", member.incarnation.toLocaleString(LANGUAGE), "Increases when the member restarts (by up to 1,000), changes its tags or refutes a suspicion"),
   Fact("Protocol", member.dialect === "serf" ? "Serf" : member.dialect),
@@ -193,6 +195,8 @@ export const MemberPage = {
     const why = whyOf(props.name);
     const state = stateOf(props.name);
     const incidents = incidentsOf(props.name);
+    watchDrift();
+    watchVersions(props.name);
     const member = computed(() => members.value.get(props.name));
     return () => {
       const events = why.value.data?.events ?? [];

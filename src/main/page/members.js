@@ -17,6 +17,7 @@ import { Menu } from "./menu.js";
 import { visible } from "./names.js";
 import { differing } from "./signals.js";
 import { Ago, clock, Dash, exact, isoOf, peerNow } from "./time.js";
+import { versionOf, watchVersions } from "./versions.js";
 
 const TILES_AT_MOST = 2000;
 const TAG_COLUMNS = 3;
@@ -25,7 +26,7 @@ const COUNTED = "tags"; // the column of all that have none of their own
 
 const chunks = computed((before) => chunksOf(rows.value, before));
 
-const mixed = computed(() => new Set([...members.value.values()].map((member) => member.version).filter(Boolean)).size > 1);
+const mixed = computed(() => new Set([...members.value.values()].map(versionOf).filter(Boolean)).size > 1);
 
 const wanted = (key) => filter.columns.includes(key) || filter.sort === key || (key === "version" && mixed.value);
 
@@ -84,7 +85,7 @@ const CELLS = {
   address: (member) => h("code", addressOf(member)),
   since: (member) => h(Ago, { at: member.since }),
   incarnation: (member) => String(member.incarnation),
-  version: (member) => member.version || h(Dash),
+  version: (member) => versionOf(member) || h(Dash),
   rtt: rttText,
   tags: Others,
 };
@@ -133,7 +134,8 @@ const rounded = (millis) => millis == null ? undefined : Number(millis.toFixed(3
 
 /** In a spreadsheet each tag has a column, to filter by; in JSON they stay together. */
 const saved = (kind) => rows.value.map((member) => ({
-  ...Object.fromEntries(SAVED.map((key) => [key, key === "since" || key === "away" ? isoOf(member[key]) : key === "rttMillis" ? rounded(rttOf(member)) : member[key]])),
+  ...Object.fromEntries(SAVED.map((key) => [key, member[key]])),
+  since: isoOf(member.since), away: isoOf(member.away), rttMillis: rounded(rttOf(member)), version: versionOf(member),
   ...kind === "CSV" ? Object.fromEntries(Object.entries(member.tags ?? {}).map(([key, value]) => [`tag.${key}`, value])) : { tags: member.tags },
 }));
 
@@ -204,10 +206,17 @@ function More() {
     : null;
 }
 
-export const Members = () => h("section", { class: "panel members-part", "aria-label": "Members" }, [
+const List = () => h("section", { class: "panel members-part", "aria-label": "Members" }, [
   Toolbar("Members", h("div", { class: "choices", role: "group", "aria-label": "View" }, [view("table", "Table"), view("tiles", "Tiles"), view("shared", "Shared state")]),
     filter.view === "table" ? h(Columns) : null, filter.view === "shared" ? SaveShared() : SaveMembers()),
   Counts(),
   !rows.value.length ? Empty() : filter.view === "tiles" ? [Tiles(), More()]
     : filter.view === "shared" ? (clock.past == null ? h(Everyone) : h(NotKept, { what: "shared state" })) : Table(),
 ]);
+
+export const Members = {
+  setup() {
+    watchVersions();
+    return List;
+  },
+};
