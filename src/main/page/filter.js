@@ -22,8 +22,11 @@ export const COLUMNS = [
   { key: "tags", label: "Tags", of: (member) => tagTexts(member).join(" ") },
 ];
 
+/** The value of a tag, or undefined. Plain indexing would find inherited properties such as `constructor`. */
+export const tagOf = (member, key) => Object.hasOwn(member?.tags ?? {}, key) ? member.tags[key] : undefined;
+
 /** A column for one tag. */
-export const tagColumn = (tag) => ({ key: TAG + tag, tag, label: tag, of: (member) => member.tags?.[tag] });
+export const tagColumn = (tag) => ({ key: TAG + tag, tag, label: tag, of: (member) => tagOf(member, tag) });
 
 export const columnOf = (key) => key?.startsWith(TAG) ? tagColumn(key.slice(TAG.length)) : COLUMNS.find((column) => column.key === key);
 

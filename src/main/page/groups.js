@@ -2,7 +2,7 @@
 // Members by the value of one of their tags: the same grouping for the map and for the matrix.
 import { computed } from "./lib/vue.js";
 import { members } from "./cluster.js";
-import { filter } from "./filter.js";
+import { filter, tagOf } from "./filter.js";
 
 export const ROUND_TRIPS = "~rtt"; // no tag: placed by distance
 export const PLACES = ["zone", "az", "rack", "dc", "datacenter", "region"];
@@ -36,8 +36,8 @@ export const commonTags = computed(() => {
  * of all members have.
  */
 export const explanations = (lost, all) => lost.length < 2 ? [] : commonTags.value.map((key) => {
-  const values = [...new Set(lost.map((member) => member.tags?.[key]))].sort();
-  const alike = all.filter((member) => values.includes(member.tags?.[key])).length;
+  const values = [...new Set(lost.map((member) => tagOf(member, key)))].sort();
+  const alike = all.filter((member) => values.includes(tagOf(member, key))).length;
   return { key, values, alike, whole: alike === lost.length };
 }).filter(({ values, alike, whole }) => whole ? alike < all.length && 2 * values.length <= lost.length
   : values.length === 1 && 2 * alike <= all.length).sort((a, b) => b.whole - a.whole);
@@ -50,7 +50,7 @@ export const groupKey = computed(() => {
   return USUAL.find((key) => tagKeys.value.includes(key)) ?? tagKeys.value[0] ?? "";
 });
 
-export const groupOf = (member) => member?.tags?.[groupKey.value] ?? "";
+export const groupOf = (member) => tagOf(member, groupKey.value) ?? "";
 
 /** Both by group, then by name. */
 export const byGroup = (a, b) => collator.compare(groupOf(a), groupOf(b)) || collator.compare(a.name, b.name);

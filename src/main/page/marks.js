@@ -47,7 +47,7 @@ export function eventLook({ type, member, reason, restarted }) {
   if (type === "member-alive" && reason === BACK.verb) {
     return BACK;
   }
-  return EVENTS[type] ?? { shape: "update", tone: "left", verb: type };
+  return Object.hasOwn(EVENTS, type) ? EVENTS[type] : { shape: "update", tone: "left", verb: type };
 }
 
 /** @param {{ shape: string, tone?: string }} props */

@@ -6,7 +6,7 @@ import { members, self } from "./cluster.js";
 import { Counts } from "./counts.js";
 import { Everyone, SaveShared } from "./everyone.js";
 import { Export } from "./exports.js";
-import { addressOf, clearFilter, COLUMNS, filter, filtered, rows, rttOf, sortBy, tagColumn, tagTexts } from "./filter.js";
+import { addressOf, clearFilter, COLUMNS, filter, filtered, rows, rttOf, sortBy, tagColumn, tagOf, tagTexts } from "./filter.js";
 import { emptyText } from "./freshness.js";
 import { commonTags, tagKeys } from "./groups.js";
 import { LANGUAGE } from "./language.js";
@@ -57,7 +57,7 @@ const NameCell = (member) => [
   h("code", { class: "address" }, addressOf(member)),
 ];
 
-const TagCell = (tag) => (member) => member.tags?.[tag] == null ? h(Dash)
+const TagCell = (tag) => (member) => tagOf(member, tag) == null ? h(Dash)
   : [h("span", { class: "key" }, `${tag}=`), h("bdi", { title: `${tag}=${member.tags[tag]}` }, visible(member.tags[tag]) || "(empty)")];
 
 /** Those without a column: how many, and on hover which. */

@@ -2,7 +2,7 @@
 import { h } from "./lib/vue.js";
 import { members, STATES } from "./cluster.js";
 import { count, number, percent, Share } from "./figures.js";
-import { hrefOfPage, turn } from "./filter.js";
+import { hrefOfPage, tagOf, turn } from "./filter.js";
 import { collator, PLACES, tagKeys } from "./groups.js";
 import { rowLink } from "./links.js";
 import { Mark } from "./marks.js";
@@ -123,7 +123,7 @@ function zonesOf() {
   /** @type {Map<string, Api.Member[]>} */
   const byZone = new Map();
   for (const member of shown) {
-    const zone = (tag && member.tags?.[tag]) ?? "";
+    const zone = (tag && tagOf(member, tag)) ?? "";
     byZone.get(zone)?.push(member) ?? byZone.set(zone, [member]);
   }
   const zones = [...byZone].map(([zone, list]) => ({ zone, list, bad: list.some(troubled) })).sort((a, b) => Number(!a.zone) - Number(!b.zone) || collator.compare(a.zone, b.zone));
