@@ -169,11 +169,12 @@ export const filtered = computed(() => filter.text.trim() !== "" || filter.state
 
 const words = computed(() => filter.text.trim().toLowerCase().split(/\s+/).filter(Boolean));
 
-export function textMatches(member) {
+/** Whether each word of the search occurs in the member, or in the further text. */
+export function textMatches(member, further = "") {
   if (!words.value.length) {
     return true;
   }
-  const text = [member.name, member.host ? addressOf(member) : "", ...tagTexts(member)].join("\n").toLowerCase();
+  const text = [member.name, member.host ? addressOf(member) : "", ...tagTexts(member), further].join("\n").toLowerCase();
   return words.value.every((word) => text.includes(word));
 }
 
@@ -195,11 +196,13 @@ export const rows = computed(() => {
   const sign = filter.descending ? -1 : 1;
   const rank = ranksOf(members.value);
   const valueOf = column.key === "name" ? (member) => rank.get(member.name) : column.of;
+  // The member whose whole name is searched for comes first, unless the user has chosen an order.
+  const wanted = filter.sort === "state" && !filter.descending ? filter.text.trim().toLowerCase() : "";
   return [...members.value.values()]
     .filter((member) => !filter.states.length || filter.states.includes(member.state))
-    .filter(textMatches)
-    .map((member) => ({ member, value: valueOf(member), rank: rank.get(member.name) }))
-    .sort((a, b) => (a.value == null) - (b.value == null) || sign * compare(a.value, b.value) || a.rank - b.rank) // unknown is last both ways
+    .filter((member) => textMatches(member))
+    .map((member) => ({ member, value: valueOf(member), rank: rank.get(member.name), exact: member.name.toLowerCase() === wanted }))
+    .sort((a, b) => b.exact - a.exact || (a.value == null) - (b.value == null) || sign * compare(a.value, b.value) || a.rank - b.rank) // unknown is last both ways
     .map((row) => row.member);
 });
 

@@ -159,7 +159,8 @@ const Columns = () => h(Menu, { kind: "columns", title: "Choose columns" }, {
 });
 
 export const Search = {
-  setup() {
+  props: { label: { default: "Search members" }, placeholder: { default: "Search name, address, tag" } },
+  setup(props) {
     const search = ref(null);
     const slash = (event) => {
       const typing = /^(INPUT|TEXTAREA|SELECT)$/.test(event.target.tagName);
@@ -174,8 +175,8 @@ export const Search = {
       ref: search,
       type: "search",
       class: "search",
-      placeholder: "Search name, address, tag",
-      "aria-label": "Search members",
+      placeholder: props.placeholder,
+      "aria-label": props.label,
       "aria-keyshortcuts": "/",
       value: filter.text,
       onInput: (event) => { filter.text = event.target.value; },

@@ -21,7 +21,7 @@ const SPANS = [
 const TONES = ["failed", "suspect", "left", "leaving", "alive", "said"];
 
 const chosen = shallowRef(SPANS[0]);
-const matching = computed(() => events.value.filter((event) => textMatches(event.member)));
+const matching = computed(() => events.value.filter((event) => textMatches(event.member, `${eventLook(event).verb}\n${event.reason ?? ""}`)));
 
 /** The strip moves by whole slots, so that it is redrawn once per slot and not each second. */
 const slots = computed(() => {
@@ -107,7 +107,7 @@ export const noEvents = () => emptyText("No events since the server started.", "
 
 export const Events = () => h("section", { class: "panel events", "aria-label": "Events" }, [
   h("div", { class: "toolbar" }, [
-    h("h2", "Events"), About(), h("span", { class: "gap" }), h(Search),
+    h("h2", "Events"), About(), h("span", { class: "gap" }), h(Search, { label: "Search events", placeholder: "Search member, event, payload" }),
     h("div", { class: "choices", role: "group", "aria-label": "Time span" }, SPANS.map(Choice)),
     SavedEvents(() => matching.value),
   ]),
