@@ -3,6 +3,7 @@ import { computed, h } from "./lib/vue.js";
 import { cluster, total } from "./cluster.js";
 import { drift, settingsOf } from "./drift.js";
 import { columnsFor, Export } from "./exports.js";
+import { count } from "./figures.js";
 import { rows } from "./filter.js";
 import { LANGUAGE } from "./language.js";
 import { MemberLink } from "./links.js";
@@ -108,8 +109,8 @@ export const Everyone = {
         h("p", { class: "scale" }, [
           "Shared state is what each member publishes about itself. Maps, locks and counters are under Shared data. ",
           keys.length ? "" : "No application keys yet. Set one with gossip state set or GossipClient. ",
-          rest > 0 ? `${rest} more keys are listed on the member pages. ` : "",
-          living.length > DRAWN ? `${(living.length - DRAWN).toLocaleString(LANGUAGE)} more members are not shown. Use the search to find them.` : "",
+          rest > 0 ? `The member pages list ${count(rest, "more key")}. ` : "",
+          living.length > DRAWN ? `Use the search to find the ${count(living.length - DRAWN, "other member")}.` : "",
         ]),
       ];
     });

@@ -3,6 +3,7 @@
 import { computed, h } from "./lib/vue.js";
 import { members } from "./cluster.js";
 import { Export } from "./exports.js";
+import { count } from "./figures.js";
 import { rows } from "./filter.js";
 import { collator } from "./groups.js";
 import { LANGUAGE } from "./language.js";
@@ -115,7 +116,7 @@ const Legend = (left) => h("p", { class: "scale" }, [
   h("span", { class: "key" }, [h(Mark, { shape: "reap", tone: "left" }), " no report since the last change"]),
   h("span", { class: "key lit is-differs" }, "differs from the majority"),
   h("span", { class: "key lit is-one-way" }, "one-way link"),
-  left > 0 ? ` ${left.toLocaleString(LANGUAGE)} members without disagreements are hidden.` : null,
+  left > 0 ? ` ${count(left, "member")} without disagreements ${left === 1 ? "is" : "are"} hidden.` : null,
 ]);
 
 export const saveViews = () => h(Export, {
