@@ -1,6 +1,6 @@
 // @ts-nocheck
 // The page: whose eyes it looks through, whether to trust that, and one of the pages below.
-import { createApp, h, watch, watchEffect } from "./lib/vue.js";
+import { createApp, h, watchEffect } from "./lib/vue.js";
 import { Rejoin } from "./actions.js";
 import { Charts } from "./charts.js";
 import { cluster, expected, members, outside, self } from "./cluster.js";
@@ -11,6 +11,7 @@ import { ActionDialog, act } from "./dialog.js";
 import { Entrance } from "./entrance.js";
 import { follow, healthIsBehind, pause } from "./feed.js";
 import { addressOf, filter, rows, turn } from "./filter.js";
+import { keepFocus } from "./focus.js";
 import { followed } from "./followed.js";
 import { dataState, emptyText, freshness, origin } from "./freshness.js";
 import { ROUND_TRIPS } from "./groups.js";
@@ -174,25 +175,6 @@ watchEffect(() => {
 createApp(App).mount("#app");
 
 keepTabInView();
-
-/** Long lists have their rows only when they are near: that takes some pictures. */
-function focusOn(name, pictures = 20) {
-  const link = document.querySelector(`main [data-member="${CSS.escape(name)}"] a`);
-  if (document.activeElement === document.body) {
-    link?.focus({ preventScroll: true });
-    link || !pictures || requestAnimationFrame(() => focusOn(name, pictures - 1));
-  }
-}
-
-/** Whoever comes back from a member by the keyboard goes on where they left the list. */
-watch(() => filter.member, (now, before) => now || focusOn(before), { flush: "post" });
-
-/** The control that starts or ends a replay or a pause may vanish with it. The focus then goes to the one that leads back. */
-watch([origin, () => dataState.value === "paused"], () => {
-  if (document.activeElement === document.body) {
-    (document.querySelector(".reel input") ?? document.querySelector(".link-button"))?.focus({ preventScroll: true });
-  }
-}, { flush: "post" });
-
+keepFocus();
 follow();
 attend();
