@@ -37,7 +37,7 @@ const entriesOf = ({ incidents, steps }, name) => [
  * @param {string} name
  */
 export function incidentsOf(name) {
-  const latest = polled(lastHour, REFRESH_MILLIS, { input: () => [members.value.get(name)?.state, filter.at].join(), past: true });
+  const latest = polled(lastHour, REFRESH_MILLIS, { input: () => [members.value.get(name)?.since, filter.at].join(), past: true });
   const entries = computed(() => {
     const history = origin.value === "recording" ? recording()?.history : latest.value.data;
     return history ? entriesOf(history, name) : [];

@@ -8,7 +8,7 @@ import { LANGUAGE } from "./language.js";
 import { Mark } from "./marks.js";
 import { Name } from "./names.js";
 import { signals } from "./signals.js";
-import { clock, peerNow, span, timeOfDay } from "./time.js";
+import { peerNow, span, timeOfDay } from "./time.js";
 
 const NAMED = 6;
 
@@ -58,7 +58,7 @@ export const Wall = {
         h("h1", { class: "verdict" }, h("span", { role: "status" }, ["live", "outside"].includes(state) ? text : NotLive(freshness.value))),
         told && moreFindings.value ? h("p", { class: "more-findings" }, moreFindings.value) : null,
         told ? Concerned() : null,
-        h("p", { class: "foot" }, [timeOfDay(clock.now + clock.offset), self.value ? [", as seen by ", h(Name, { name: self.value.name })] : null]),
+        h("p", { class: "foot" }, [timeOfDay(peerNow()), self.value ? [", as seen by ", h(Name, { name: self.value.name })] : null]),
         h("a", { class: "exit", href: hrefOfPage(""), onClick: (/** @type {MouseEvent} */ event) => turn(event, "") }, "Exit wall display (Esc)"),
         // Drawn by the browser alone, and begun anew with all news: it covers the page also when the script hangs.
         state === "paused" || state === "past" ? null : h("div", { class: "cover", key: at, "aria-hidden": "true" }, "Disconnected"),
