@@ -203,7 +203,8 @@ class LoadBalancerIT extends InTheBrowser {
     browser.find("dialog .go").click();
     browser.find("dialog .go", "Send query").click();
     assertThat(browser.find(".result"))
-        .containsText("Done", new LocatorAssertions.ContainsTextOptions().setTimeout(60_000));
+        .containsText(
+            "No responses", new LocatorAssertions.ContainsTextOptions().setTimeout(60_000));
     assertLive();
     assertEquals(named, named());
   }
