@@ -33,9 +33,17 @@ class SerfAgentsIT {
   void eventsQueriesAndNewKeysReachAnEncryptedGroup() throws Exception {
     String key = keygen();
     try (Agent one =
-            start("one", ENCRYPT, key, "--on-query", "who=cat; echo \" $SERF_SELF_NAME\"");
-        Agent two = start("two", ENCRYPT, key, "--join", one.address(), "--tag", "role=db");
-        Agent three = start("three", ENCRYPT, key, "--join", one.address())) {
+            start(
+                "one",
+                ENCRYPT,
+                key,
+                keyring("one"),
+                "--on-query",
+                "who=cat; echo \" $SERF_SELF_NAME\"");
+        Agent two =
+            start(
+                "two", ENCRYPT, key, keyring("two"), "--join", one.address(), "--tag", "role=db");
+        Agent three = start("three", ENCRYPT, key, keyring("three"), "--join", one.address())) {
       Map<String, String> all = Map.of("one", "alive", "two", "alive", "three", "alive");
       for (Agent agent : List.of(one, two, three)) {
         agent.awaitStates(all);
@@ -184,6 +192,10 @@ class SerfAgentsIT {
     JsonObject listed = new JsonObject(run(by, "keys", "list", "--json").out());
     int members = listed.getInteger("members");
     assertEquals(new JsonObject().put(next, members), listed.getJsonObject("keys"));
+  }
+
+  private String keyring(String name) {
+    return "--keyring=" + folder.resolve(name + ".keyring");
   }
 
   private Console run(Agent agent, String command, String... options) throws Exception {
