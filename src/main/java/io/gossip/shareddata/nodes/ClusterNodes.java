@@ -88,6 +88,12 @@ public final class ClusterNodes implements NodeListener {
   /** The ids of absent nodes that are known or presumed to have left by themselves. */
   private final Map<String, Boolean> orderly = Newest.added(MOST_LEFT);
 
+  /**
+   * The id to which each member's latest leave was attributed. A member that restarts after a
+   * force-leave appears to be leaving for a moment, while the old node's description is still held.
+   */
+  private final Map<String, String> leavers = Newest.added(MOST_LEFT);
+
   /** The ids of absent nodes that failed without evidence of a crash. */
   private final Map<String, Boolean> silent = Newest.added(MOST_LEFT);
 
@@ -195,7 +201,14 @@ public final class ClusterNodes implements NodeListener {
   }
 
   private void noteDeparture(MemberEvent event) {
-    String id = id(event.member().name());
+    String member = event.member().name();
+    if (event.restarted() || event.type() == MemberEventType.REAP) {
+      leavers.remove(member);
+    } else if (event.member().state() == MemberState.ALIVE) {
+      // The same process still runs, so its leave was canceled or belonged to an earlier process.
+      orderly.remove(leavers.remove(member));
+    }
+    String id = id(member);
     if (id == null) {
       return;
     }
@@ -203,7 +216,9 @@ public final class ClusterNodes implements NodeListener {
       orderly.remove(id);
     } else if (event.type() == MemberEventType.LEAVE
         || event.member().state() == MemberState.LEAVING) {
-      orderly.put(id, true);
+      if (orderly.put(id, true) == null) {
+        leavers.putIfAbsent(member, id);
+      }
     } else if (event.type() == MemberEventType.FAILED && !event.evidence().refused()) {
       silent.put(id, true);
     }

@@ -165,6 +165,32 @@ class BusNodesTest {
   }
 
   @Test
+  void aLeaveThatAppliesToARestartedMemberIsNotThatOfItsCrashedNode() {
+    member("x", MemberState.ALIVE);
+    node("x", "1", 5);
+    member("x", MemberState.DEAD);
+    member("x", MemberState.LEAVING);
+    node("x", "2", 5);
+    member("x", MemberState.ALIVE);
+    assertFalse(nodes.all().leftInOrder("x@1"));
+  }
+
+  @Test
+  void anOrderlyLeaveOutlastsTheRestartOfItsMember() {
+    member("x", MemberState.ALIVE);
+    node("x", "1", 5);
+    member("x", MemberState.LEAVING);
+    node("x", "2", 5);
+    Member back = SampleMembers.plain("x", MemberState.ALIVE, 2);
+    MemberCounts counts = MemberCounts.of(List.of(back));
+    nodes.changed(
+        new MemberEvent(
+            "r", 1, 0, MemberEventType.JOIN, back, counts, EventReasons.RESTARTED, Evidence.NONE));
+    member("x", MemberState.ALIVE);
+    assertTrue(nodes.all().leftInOrder("x@1"));
+  }
+
+  @Test
   void aNodeIsListedOnceItsUpdatesHaveArrivedInAnyOrder() {
     consumes("x", "1", Map.of("a", 2));
     node("x", "1", 5);
