@@ -26,8 +26,8 @@ final class JoinCommand implements Callable<Integer> {
 
   @Parameters(
       arity = "1..*",
-      paramLabel = "HOST:PORT",
-      description = "Addresses of one or more existing members.")
+      paramLabel = "HOST[:PORT]",
+      description = "Addresses of one or more existing members (default port: 7946).")
   private List<String> addresses;
 
   @Override
@@ -46,9 +46,9 @@ final class JoinCommand implements Callable<Integer> {
 
   private static void check(String address) {
     try {
-      HostAndPort.parseMember(address, -1);
+      HostAndPort.parseMember(address, 0);
     } catch (IllegalArgumentException e) {
-      throw new WrongUsage("HOST:PORT: " + e.getMessage());
+      throw new WrongUsage("HOST[:PORT]: " + e.getMessage());
     }
   }
 

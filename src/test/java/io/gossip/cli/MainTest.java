@@ -24,7 +24,6 @@ class MainTest {
         "",
         "nonsense",
         "join",
-        "join localhost",
         "join a:1 --web nowhere",
         "leave --web",
         "tags zone",
@@ -56,7 +55,7 @@ class MainTest {
     "demo --web 80, 'gossip demo: --web must be HOST:PORT, such as 0.0.0.0:80, was \"80\"'",
     "agent --tag zone, gossip agent: Value for option '--tag' (K=V) should be in KEY=VALUE format"
         + " but was zone",
-    "join a:1x --web b:1, 'gossip join: HOST:PORT: expected a port between 0 and 65535 in \"a:1x\"'",
+    "join a:1x --web b:1, 'gossip join: HOST[:PORT]: expected a port between 0 and 65535 in \"a:1x\"'",
   })
   void whatWasMeantIsSaid(String line, String message) {
     assertEquals(message + "\n", Console.run(line.split(" ")).err());
