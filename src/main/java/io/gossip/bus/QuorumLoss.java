@@ -16,6 +16,9 @@ import java.util.List;
  * @param idle the voters that are reachable, but do not acknowledge writes
  * @param durable whether every voter is known to have a data directory
  * @param cause the reason without the remedy; may be empty
+ * @param recoverable whether a recovery can succeed with the nodes that are present
+ * @param keep the data ID that this recovery must name, because fewer than {@code expectNodes}
+ *     nodes are present; otherwise empty
  */
 public record QuorumLoss(
     String reportedBy,
@@ -24,7 +27,9 @@ public record QuorumLoss(
     String reason,
     List<String> idle,
     boolean durable,
-    String cause) {
+    String cause,
+    boolean recoverable,
+    String keep) {
   /** The state key that holds the report for as long as the quorum is lost. */
   public static final String KEY = StateEntry.CLUSTER + "quorum-loss";
 
@@ -37,19 +42,9 @@ public record QuorumLoss(
     idle = List.copyOf(idle);
   }
 
-  public QuorumLoss(
-      String reportedBy,
-      List<String> voters,
-      List<String> missing,
-      String reason,
-      List<String> idle,
-      boolean durable) {
-    this(reportedBy, voters, missing, reason, idle, durable, "");
-  }
-
   /** A report about unreachable voters that are not known to be durable. */
   public QuorumLoss(String reportedBy, List<String> voters, List<String> missing, String reason) {
-    this(reportedBy, voters, missing, reason, List.of(), false);
+    this(reportedBy, voters, missing, reason, List.of(), false, "", true, "");
   }
 
   /** Reads a report and ignores unknown fields. */
@@ -64,7 +59,9 @@ public record QuorumLoss(
             ? fields.array("idle").stream().map(String::valueOf).toList()
             : List.of(),
         Boolean.TRUE.equals(json.getValue("durable")),
-        json.getString("cause", ""));
+        json.getString("cause", ""),
+        json.getBoolean("recoverable", true),
+        json.getString("keep", ""));
   }
 
   /** Adds this report, its problem and its gauge to a reply of {@code gossip.stats}. */
@@ -81,6 +78,8 @@ public record QuorumLoss(
         .put("missing", new JsonArray(missing))
         .put("reason", reason)
         .put("idle", new JsonArray(idle))
-        .put("durable", durable);
+        .put("durable", durable)
+        .put("recoverable", recoverable)
+        .put("keep", keep);
   }
 }

@@ -14,12 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The rules for the cluster's maps, locks and counters. */
 final class SharedDataFindings {
   private static final String SOLE_VOTER =
-      " Of two nodes, only one votes, and exclusive keyed services and singletons stop with it."
+      "Of two nodes, only one votes, and exclusive keyed services and singletons stop with it."
           + " To tolerate its loss, run three nodes or keep shared data in PostgreSQL."
           + " Services for which two instances are harmless can use setExclusive(false).";
   private static final String KEEP_RUNNING =
@@ -123,7 +125,7 @@ final class SharedDataFindings {
             Severity.CRITICAL,
             "Quorum lost: maps, locks and counters are unavailable",
             String.join(" ", causes),
-            quorumAdvice(report, missing, unreachable) + (voters == 1 ? SOLE_VOTER : ""),
+            quorumAdvice(report, voters),
             Stream.concat(missing.stream(), unreachable ? Stream.empty() : idle.stream()).toList(),
             0));
   }
@@ -133,36 +135,19 @@ final class SharedDataFindings {
     return report.getString("cause", report.getString("reason", "").split("\\. ", 2)[0]);
   }
 
-  private String quorumAdvice(JsonObject report, List<String> missing, boolean unreachable) {
+  /** Only the reporting node knows which remedy can work, so its words are used. */
+  private String quorumAdvice(JsonObject report, int voters) {
     if (conflict.isPresent()) {
       return "Resolve the data conflict first.";
     }
-    String check =
-        unreachable ? "" : "Check the logs, CPU load, disks and links of the running voters. ";
-    if (report.getBoolean("durable", false)
-        || object(stats, "voting").getBoolean("durable", false)) {
-      if (missing.isEmpty()) {
-        return check + "Keep their data directories; no data is lost.";
-      }
-      return Sentence.of("Start ")
-          .members(missing)
-          .words(
-              Words.choose(
-                  missing.size(), " with its data directory", " with their data directories"))
-          .words("; no data is lost. ")
-          .words(Words.choose(missing.size(), "If it is", "If they are"))
-          .words(" already running, restore the network. " + check)
-          .toString()
-          .strip();
-    }
-    if (!unreachable) {
-      return check
-          + KEEP_RUNNING
-          + " If the quorum does not return, run 'gossip recover'. The latest writes may be lost.";
-    }
-    return "If they are still running, restore the network, and if they have data directories, restart them: no data is lost. "
-        + KEEP_RUNNING
-        + " If the voters are permanently down, run 'gossip recover'. Without data directories, restarting them under the same names or marking them as left also starts a recovery. The latest writes may be lost.";
+    String reason = report.getString("reason", "");
+    String remedy = reason.replaceFirst(Pattern.quote(cause(report)) + "(\\. )?", "");
+    return Stream.of(
+            report.getBoolean("durable", false) ? "" : KEEP_RUNNING,
+            Words.sentence(remedy),
+            voters == 1 ? SOLE_VOTER : "")
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining(" "));
   }
 
   /** Warnings about events that may have lost writes. */

@@ -8,6 +8,7 @@ import io.gossip.raft.model.Host;
 import io.gossip.raft.rules.DataSet;
 import io.gossip.raft.rules.GroupRules;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -25,6 +26,7 @@ final class RecoveryCommand {
   private final Announcer announcer;
   private final GroupObserver observer;
   private final Bootstrap bootstrap;
+  private final QuorumAdvice advice;
   private final Supplier<@Nullable String> problems;
   private @Nullable Open open;
 
@@ -35,7 +37,9 @@ final class RecoveryCommand {
       Announcer announcer,
       GroupObserver observer,
       Bootstrap bootstrap,
+      QuorumAdvice advice,
       Supplier<@Nullable String> problems) {
+    this.advice = advice;
     this.problems = problems;
     this.host = host;
     this.local = local;
@@ -75,6 +79,11 @@ final class RecoveryCommand {
               : "Cannot recover while a majority of the voters is running: "
                   + problem
                   + ". To give up some voters, stop them first");
+    }
+    Optional<String> refusal =
+        conflict.isEmpty() ? advice.refusal(view, keep != null) : Optional.empty();
+    if (refusal.isPresent()) {
+      return refuse(refusal.get());
     }
     Group kept = view.group();
     if (!conflict.isEmpty()) {

@@ -39,7 +39,7 @@ final class FakeRaft {
     }
     List<String> voters = new ArrayList<>(missing);
     voters.add(self);
-    loss = new QuorumLoss(self, voters, missing, NO_MAJORITY);
+    loss = new QuorumLoss(self, voters, missing, NO_MAJORITY + ". Run 'gossip recover'");
     return loss;
   }
 

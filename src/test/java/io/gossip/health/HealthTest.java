@@ -170,24 +170,24 @@ class HealthTest {
 
   @Test
   void theLossOfASoleVoterNamesTheRemediesForTwoNodes() {
-    new QuorumLoss("b", List.of("a"), List.of("a"), "reason").addTo(stats);
+    new QuorumLoss("b", List.of("a"), List.of("a"), "cause. Run 'gossip recover'").addTo(stats);
     assertThat(health().findings().getFirst().advice())
         .contains("gossip recover", "three nodes", "PostgreSQL", "setExclusive(false)");
   }
 
   @Test
-  void aDurableClusterIsAdvisedToStartItsVoters() {
-    new QuorumLoss("a", List.of("a", "b", "c"), List.of("b", "c"), "reason", List.of(), true)
-        .addTo(stats);
-    assertEquals(
-        "Start b and c with their data directories; no data is lost. If they are already running, restore the network.",
-        health().findings().get(0).advice());
+  void theAdviceIsTheRemedyOfTheReportingNode() {
+    durableLoss(List.of("b", "c"), "no majority (of 3). Start b. Start c", List.of()).addTo(stats);
+    assertEquals("Start b. Start c.", health().findings().get(0).advice());
+  }
+
+  private static QuorumLoss durableLoss(List<String> missing, String reason, List<String> idle) {
+    return new QuorumLoss("a", List.of("a", "b", "c"), missing, reason, idle, true, "", true, "");
   }
 
   @Test
   void aQuorumLossNamesTheRunningVotersThatDoNotWork() {
-    new QuorumLoss("a", List.of("a", "b", "c"), List.of("b"), "reason", List.of("c"), true)
-        .addTo(stats);
+    durableLoss(List.of("b"), "reason", List.of("c")).addTo(stats);
     Finding finding = health().findings().get(0);
     assertEquals(
         "1 of 3 Raft voters is unreachable. The voter c is running but does not acknowledge writes.",

@@ -188,7 +188,7 @@ class DataConflictTest {
       assertTrue(
           cluster
               .failure(node.consensus.ask(INCREMENT, 20_000))
-              .contains("Start these nodes with their data directories"));
+              .contains("with their data directories; no data is lost"));
     }
   }
 

@@ -306,7 +306,7 @@ class DurabilityTest {
     assertTrue(
         cluster
             .failure(survivor.consensus.ask(INCREMENT, 30_000))
-            .contains("Start these nodes with their data directories"));
+            .contains("with their data directories; no data is lost"));
 
     cluster.await(survivor.consensus.recover(10_000));
     assertEquals(300, cluster.size(survivor));

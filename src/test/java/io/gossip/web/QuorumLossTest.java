@@ -76,7 +76,7 @@ class QuorumLossTest {
     }
     Console doctor = doctor();
     assertEquals(1, doctor.exit());
-    assertContains("gossip recover", doctor.out());
+    assertContains("the Raft quorum is lost", doctor.out());
     GossipClient survivor = GossipClient.create(cluster.survivor());
     assertEquals("", within(60, survivor.stats()).getJsonObject("voting").getString("leader"));
     assertContains("there is no leader", within(60, survivor.why("node-3")).sentences().toString());
@@ -138,8 +138,8 @@ class QuorumLossTest {
     ReplyException failure =
         assertThrows(
             ReplyException.class, () -> within(60, GossipClient.create(cluster.agent).recover()));
-    assertEquals(504, failure.failureCode());
-    assertContains("expectNodes", failure.getMessage());
+    assertEquals(409, failure.failureCode());
+    assertContains("gossip recover --keep", failure.getMessage());
 
     cluster.crashSurvivor();
     JsonObject stats = awaitStats(cluster.agent, now -> gauge(now, "members.failed") == 3);

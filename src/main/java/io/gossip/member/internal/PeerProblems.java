@@ -35,6 +35,10 @@ public final class PeerProblems {
   /** The advice for a peer whose view may be wrong. */
   public static final String UNRELIABLE = "Check another member before acting on this peer's view.";
 
+  /** The end of a sentence that advises a test of the network. */
+  public static final String DOCTOR =
+      "'gossip doctor --peer ADDRESS', adding the cluster's --label and --keyring or --encrypt.";
+
   /**
    * What a code adds to its line.
    *
@@ -50,7 +54,8 @@ public final class PeerProblems {
               Condition.NOT_JOINED,
               critical(
                   "This peer cannot join the cluster",
-                  "Check that a seed is running at that address, and test the way to it with 'gossip doctor'.")),
+                  "Check that a seed is running at that address, and test the way to it with "
+                      + DOCTOR)),
           entry(Condition.REFUSED, critical("The cluster refuses this peer", UNRELIABLE)),
           entry(
               Condition.ADDRESS,
@@ -63,12 +68,12 @@ public final class PeerProblems {
               VALUES_AT_RISK,
               critical(
                   "This peer cannot keep registers or sets",
-                  "Delete registers, sets or keys of this peer with 'gossip state delete', or add a member. Do not restart this peer first: it may have the last copy.")),
+                  "Delete registers, sets or keys of this peer with 'gossip state delete KEY', or add a member. Do not restart this peer first: it may have the last copy.")),
           entry(
               STATE_QUOTA,
               warning(
                   "This peer's state is nearly full",
-                  "Writes beyond the limit fail, and no option raises it. Find the keys with 'gossip state list', and delete some or make them smaller.")),
+                  "Writes beyond the limit fail, and no option raises it. Find the keys with 'gossip state list', and make them smaller or delete some with 'gossip state delete KEY'.")),
           entry(Condition.PARTITION, critical("A partition is suspected", "")),
           entry(
               Condition.SEED,

@@ -95,7 +95,7 @@ public final class Quorum {
   }
 
   /** Silent nodes. Even a non-voter may by now belong to a majority that this node cannot see. */
-  List<String> awaited(GroupView view) {
+  public List<String> awaited(GroupView view) {
     if (view.voterNodes().stream().allMatch(nodeTracker::closed)) {
       // No voter has passed its seat on, so a node that vanished with them has not inherited one.
       return List.of();
@@ -106,48 +106,5 @@ public final class Quorum {
         .filter(node -> !host.ended(node) && !nodeTracker.closed(node))
         .filter(node -> !host.client(node) && !host.nodes().contains(node))
         .toList();
-  }
-
-  /** Returns the cause of a missing quorum, and its remedy. */
-  public List<String> describe(GroupView view, boolean durable, boolean recovering) {
-    List<String> stalled =
-        absent(view).stream().filter(host.nodes()::contains).filter(reports::stalled).toList();
-    List<String> others = absent(view).stream().filter(node -> !stalled.contains(node)).toList();
-    if (!stalled.isEmpty()) {
-      return List.of(
-          "no majority of the voters "
-              + view.voterNodes()
-              + " can write: the disks of "
-              + stalled
-              + " are full, failing or hanging"
-              + (others.isEmpty() ? "" : ", and " + others + " are missing"),
-          "Repair the disks"
-              + (others.isEmpty() ? "" : " or start the missing nodes with their data directories")
-              + "; no data is lost");
-    }
-    String cause =
-        "no majority of the voters is reachable (missing "
-            + others
-            + " of "
-            + view.voterNodes()
-            + ")";
-    if (recovering) {
-      return List.of(
-          cause,
-          "Recovery needs a response from every node, and at least "
-              + settings.expectNodes()
-              + " of them (expectNodes)");
-    }
-    if (durable) {
-      return List.of(
-          cause,
-          "Start these nodes with their data directories. If those are lost, run 'gossip recover'. It continues from a surviving copy; the latest writes may be lost");
-    }
-    List<String> awaited = awaited(view);
-    return List.of(
-        cause,
-        "If the nodes "
-            + (awaited.isEmpty() ? "that may have taken over from them" : awaited)
-            + " are permanently down, run 'gossip recover'. It continues from a surviving copy; the latest writes may be lost");
   }
 }

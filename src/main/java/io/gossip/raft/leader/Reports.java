@@ -84,7 +84,7 @@ public final class Reports {
         : entry.report.idle();
   }
 
-  boolean has(String node) {
+  public boolean has(String node) {
     return of(node) != null;
   }
 

@@ -3,6 +3,7 @@ package io.gossip.shareddata.replicated;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.DataReport;
+import io.gossip.member.internal.PeerProblems;
 import io.gossip.member.internal.Problem;
 import io.gossip.raft.ConsensusStatus;
 import io.gossip.raft.data.Inventory;
@@ -99,11 +100,13 @@ public final class SharedDataCheck {
     return new QuorumLoss(
         self(),
         members(voters.stream()),
-        members(voters.stream().filter(node -> !present.contains(node))),
+        members(status.unreachableVoters().stream()),
         withNames(problem, status),
         members(status.idleVoters().stream().filter(present::contains)),
         status.durable(),
-        withNames(status.lossCause(), status));
+        withNames(status.lossCause(), status),
+        status.recoverable(),
+        status.dataToKeep());
   }
 
   /**
@@ -172,8 +175,8 @@ public final class SharedDataCheck {
           DataProblems.CALLS,
           true,
           "Calls on " + self() + " get no answer: " + withNames(unanswered, status),
-          "Check the CPU load of this node and the Raft voters. Test the network between them"
-              + " with 'gossip doctor'.");
+          "Check the CPU load of this node and the Raft voters. Test the network between them with "
+              + PeerProblems.DOCTOR);
     }
     return CallsCheck.problem(calls, host.now(), self())
         .map(problem -> problem.withText(withNames(problem.text(), status)));
@@ -187,7 +190,8 @@ public final class SharedDataCheck {
             DataProblems.LEADER_LINK,
             false,
             "On " + self() + ": " + withNames(problem, status),
-            "Calls still work, but take longer. Test the link in both directions with 'gossip doctor'.");
+            "Calls still work, but take longer. Test the link in both directions with "
+                + PeerProblems.DOCTOR);
   }
 
   /** Sets what the disk reports apart from failed writes; empty for nothing. */

@@ -154,7 +154,8 @@ class QuorumStatusReportsTest {
       write(voter, VertxNode.KEY, "{}");
     }
     write("c", VertxNode.VOTERS_KEY, "{}");
-    QuorumLoss loss = new QuorumLoss("b", voters, List.of(), "lost", List.of("c", "d"), true);
+    QuorumLoss loss =
+        new QuorumLoss("b", voters, List.of(), "lost", List.of("c", "d"), true, "", false, "");
     write("b", QuorumLoss.KEY, loss.toJson().encode());
     return voters;
   }
