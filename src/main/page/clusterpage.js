@@ -37,20 +37,21 @@ const Code = (text) => h("code", text);
 const namesIn = (replicas, state) => replicas.filter((replica) => replica.state === state).map(({ name }) => name);
 
 /**
- * The advice is the server's, because it depends on whether the voters have data directories.
+ * The advice is the server's, because only it knows which remedy can work.
  *
- * @param {string[]} missing
+ * @param {string} code
  */
-function QuorumLost(missing) {
-  const finding = findings.value.find(({ code }) => code === "quorum");
+const Advice = (code) => withCommands(findings.value.find((finding) => finding.code === code)?.advice ?? "");
+
+function QuorumLost() {
+  const missing = quorumLoss()?.missing ?? [];
   return Notice("lost", "Quorum lost", "Maps, locks and counters are unavailable until a majority of the voters acknowledges writes. ",
-    missing.length ? ["Unreachable: ", h(Names, { names: missing }), ". "] : "", finding ? withCommands(finding.advice) : "");
+    missing.length ? ["Unreachable: ", h(Names, { names: missing }), ". "] : "", Advice("quorum"));
 }
 
 /** @param {NonNullable<Api.Stats["dataConflict"]>} conflict */
 const DataConflict = ({ data }) => [
-  Notice("lost", "Data conflict", "Nodes use different maps, locks and counters. Each set is intact. Back up each with ", Code("gossip snapshot save"),
-    " on one of its nodes, then choose one with ", Code("gossip recover --keep ID"), "."),
+  Notice("lost", "Data conflict", "Nodes use different maps, locks and counters. Each set is intact. ", Advice("data-conflict")),
   h("div", { class: "cluster-parts is-wide" }, Part("sets", "Conflicting data", { total: data.length, items: data }, [
     ["Data ID", ({ id }) => Code(id)],
     ["Nodes", ({ nodes }) => h(Names, { names: nodes })],
@@ -69,7 +70,7 @@ const DataConflict = ({ data }) => [
 function RaftNotices(raft, data) {
   const leaving = namesIn(raft.replicas, "leaving");
   return [
-    raft.state === "lost" ? QuorumLost(namesIn(raft.replicas.filter(({ voter }) => voter), "unreachable")) : null,
+    raft.state === "lost" ? QuorumLost() : null,
     raft.state === "electing" ? Notice("electing", "No Raft leader", "Calls to maps, locks and counters wait until the voters have elected a leader.") : null,
     leaving.length && raft.state !== "lost" ? Notice("info", "Handover in progress", h(Names, { names: leaving }),
       ` ${leaving.length === 1 ? "is" : "are"} shutting down. Wait for the handover to finish before stopping other nodes.`) : null,
@@ -99,14 +100,19 @@ function BackendNotice(sharedData) {
         Code("io.microraft:microraft"), " or set an ", Code("Agreement"), ".");
     default:
       return [
-        loss ? QuorumLost(loss.missing) : null,
+        loss ? QuorumLost() : null,
         Notice("stale", "Shared data status unknown", "The nodes did not respond."),
       ];
   }
 }
 
-/** @param {Replica} replica */
-const ReplicaState = ({ state }) => StateLabel(...REPLICA_STATES[state] ?? [state, "left"]);
+/**
+ * A member that has restarted without its data is reachable, but its replica is gone.
+ *
+ * @param {Replica} replica
+ */
+const ReplicaState = ({ name, state }) => state === "unreachable" && members.value.get(name)?.state === "alive"
+  ? StateLabel("Replica missing", "failed") : StateLabel(...REPLICA_STATES[state] ?? [state, "left"]);
 
 /** @param {Replica} replica */
 const zoneOf = ({ name }) => members.value.get(name)?.tags?.zone ?? "";

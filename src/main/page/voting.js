@@ -4,8 +4,8 @@ import { signals } from "./signals.js";
 /** `{ voters, missing }` while this node or another one has no quorum; otherwise null. */
 export const quorumLoss = () => signals.quorumLoss;
 
-/** Whether a recovery that names no data is possible. */
-export const recoverable = () => Boolean(quorumLoss()) && !signals.dataConflict;
+/** Whether a recovery can succeed without a choice between sets of data. */
+export const recoverable = () => Boolean(quorumLoss()) && quorumLoss()?.recoverable !== false && !signals.dataConflict;
 
 /**
  * What a member has to do with the vote, as `{ votes, leads }`, each since when; null if nothing.

@@ -63,6 +63,31 @@ class QuorumLossIT extends InTheBrowser {
   }
 
   @Test
+  void aLoneSurvivorContinuesDespiteExpectNodes() throws Exception {
+    cluster.start(folder, 3);
+    try (Dashboard dashboard = new Dashboard(chromium, Site.on(cluster.survivor(), "gossip"))) {
+      dashboard.asOwner();
+      cluster.crashMajority();
+      assertThat(dashboard.find(".is-quorum .next")).containsText("gossip recover --keep");
+      assertThat(dashboard.find(".is-quorum .next")).not().containsText("as left");
+
+      dashboard.at("?member=node-1");
+      dashboard.find("main button", "Mark as left").first().click();
+      dashboard.find("dialog button", "Continue").click();
+      assertThat(dashboard.find("dialog .effect")).containsText("does not restore the quorum");
+
+      dashboard.at("");
+      dashboard.find(".is-quorum button", "Recover").click();
+      assertThat(dashboard.find("dialog .effect")).containsText("Fewer nodes are present");
+      assertThat(dashboard.find("dialog .effect")).containsText("split brain");
+      dashboard.find("dialog .go", "Recover with fewer nodes").click();
+      assertThat(dashboard.find("dialog .result")).containsText("continue with data");
+      assertEquals("v", cluster.read());
+      assertThat(dashboard.find(".is-quorum")).hasCount(0);
+    }
+  }
+
+  @Test
   void aDurableClusterIsAdvisedToStartItsVoters() throws Exception {
     cluster.start(folder, 1, true);
     Site site = Site.on(cluster.agent, "gossip");
