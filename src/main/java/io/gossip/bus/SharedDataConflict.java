@@ -29,7 +29,7 @@ public record SharedDataConflict(String reportedBy, List<Data> data) {
 
   /** How an operator resolves a conflict. */
   public static final String ADVICE =
-      "Back up each set with 'gossip snapshot save' on one of its nodes, then choose one with 'gossip recover --keep ID'";
+      "Back up each set with 'gossip snapshot save FILE --local --web HOST:PORT' on one of its nodes, then choose one with 'gossip recover --keep ID'";
 
   /**
    * The data of one Raft group.

@@ -105,7 +105,7 @@ public final class CallProblems {
       return "Its servers wait for their seeds or for shared data. Check those findings, and that expectNodes members run.";
     }
     return cause.startsWith("no member serves")
-        ? "Start a member that serves it, or end the maintenance of one with 'gossip away off'."
+        ? "Start a member that serves it, or end the maintenance of one with 'gossip away off --web HOST:PORT'."
         : "Check that its servers are running, have enough capacity and can be reached from %s. 'gossip services' lists them.";
   }
 

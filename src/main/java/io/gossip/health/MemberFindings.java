@@ -114,7 +114,7 @@ final class MemberFindings {
         Severity.NOTICE,
         title,
         Sentence.EMPTY,
-        "No action is needed. To end this notice early, run 'gossip force-leave NAME'.",
+        "No action is needed. To end this notice early, run 'gossip force-leave NAME' for each.",
         replaced);
   }
 

@@ -3,7 +3,9 @@ package io.gossip.health;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.ProblemJson;
 import io.gossip.health.history.HistoryNote;
+import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
+import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
 import io.gossip.member.internal.Condition;
 import io.gossip.member.internal.PeerProblems;
@@ -11,6 +13,7 @@ import io.gossip.member.internal.Problem;
 import io.gossip.member.internal.SomeNames;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -30,8 +33,10 @@ final class PeerFindings {
   static final long SPREADING_MILLIS = 10_000;
 
   private static final int LISTED = 4;
+  private static final int MAX_PORT = 65_535;
   private static final String NOT_READY =
-      "This is normal during a start. If it lasts, test the way to the other members with 'gossip doctor'.";
+      "This is normal during a start. If it lasts, correct the cause named here. To test the way to another member, run "
+          + PeerProblems.DOCTOR;
   private static final String RENAME =
       "Give one of the two members a different name and restart it.";
 
@@ -226,15 +231,24 @@ final class PeerFindings {
   }
 
   Finding alone() {
-    String address = self().map(self -> self.address().toString()).orElse("HOST:PORT");
+    String command = self().map(self -> joinCommand(self.address())).orElse("");
     return new Finding(
         "alone",
         Severity.NOTICE,
         "This peer is the only member",
         "",
-        "To add a member, run 'gossip agent --join " + address + "'.",
+        "To add a member, start one%s. It needs this peer's --label and --encrypt, if they are set."
+            .formatted(command),
         List.of(),
         0);
+  }
+
+  /** Only this host reaches a loopback address, and there the new member needs another port. */
+  private static String joinCommand(MemberAddress own) {
+    return InetAddress.ofLiteral(own.host()).isLoopbackAddress()
+        ? " on this host with 'gossip agent --bind %s --join %s'"
+            .formatted(new HostAndPort(own.host(), own.port() % MAX_PORT + 1), own)
+        : " on another host with 'gossip agent --join " + own + "'";
   }
 
   private Optional<Member> self() {

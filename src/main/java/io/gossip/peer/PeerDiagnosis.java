@@ -451,7 +451,7 @@ final class PeerDiagnosis {
   }
 
   private static String mergeAdvice(String address) {
-    return "To make them one cluster, run `gossip join " + address + "` on this peer.";
+    return "To make them one cluster, run 'gossip join " + address + "' on this peer.";
   }
 
   private void blocked(Transport transport, List<String> reported, List<Problem> troubles) {
@@ -479,7 +479,7 @@ final class PeerDiagnosis {
     String step =
         claim.pinned()
             ? "update its key in memberKeys"
-            : "run `gossip force-leave " + name + "` to accept the key";
+            : "run 'gossip force-leave " + name + "' to accept the key";
     String advice = "If that host is really " + name + ", " + step + ".";
     return PeerProblems.of(Condition.SIGNING_KEY, name, text, advice, List.of(name));
   }
@@ -494,7 +494,7 @@ final class PeerDiagnosis {
         "Check this peer's name and tags, and look for the cause in the log of "
             + refused.by().get(0)
             + (door.signs()
-                ? ". If this peer has lost its signing key, run `gossip force-leave %s` on another signing member."
+                ? ". If this peer has lost its signing key, run 'gossip force-leave %s --web HOST:PORT' with the address of another signing member."
                     .formatted(door.self())
                 : ".");
     return PeerProblems.of(Condition.REFUSED, text).withAdvice(advice);

@@ -69,6 +69,7 @@ final class WebRoutes {
   private final Sampler sampler;
   private final ActionCounts counts = new ActionCounts();
   private final AuditTrail trail;
+  private final CommandAddress commands;
   private final HealthMonitor monitor;
   private final FilmRoute films;
   private final ServiceRoutes services;
@@ -95,7 +96,9 @@ final class WebRoutes {
     this.peer = new PeerRequests(new LocalBus(vertx), new Addresses(options.getAddress()));
     this.sampler = new Sampler(peer);
     this.trail = new AuditTrail(peer, counts, audit);
-    this.monitor = new HealthMonitor(vertx, peer, watch, notes, problems::current);
+    this.commands = new CommandAddress(vertx, options.getAddress());
+    this.monitor =
+        new HealthMonitor(vertx, peer, watch, notes, problems::current, commands::complete);
     this.films = new FilmRoute(peer, log, notes);
     this.services = new ServiceRoutes(vertx, options.getAddress(), peer);
     this.router = Router.router(vertx);
@@ -150,6 +153,10 @@ final class WebRoutes {
 
   WebProblems problems() {
     return problems;
+  }
+
+  CommandAddress commands() {
+    return commands;
   }
 
   OwnerToken owner() {

@@ -113,6 +113,9 @@ public final class WebVerticle extends VerticleBase {
     if (claim != null) {
       closed = closed.onComplete(done -> claim.release());
     }
+    if (url != null) {
+      routes.commands().withdraw(url);
+    }
     return routes == null ? closed : closed.eventually(routes::close);
   }
 
@@ -182,6 +185,7 @@ public final class WebVerticle extends VerticleBase {
     claim.found(port, options.getAddress());
     String scheme = TlsFiles.wanted(options) ? "https://" : "http://";
     url = scheme + new HostAndPort(anywhere ? "localhost" : host, port);
+    routes.commands().publish(url);
     // Unlike the URL for a browser, this shows who can connect.
     String listening = scheme + new HostAndPort(bound.hostAddress(), port);
     LOG.info(

@@ -62,7 +62,7 @@ final class CallBackCheck {
       findings.failed(
           QUORUM,
           "the Raft quorum is lost: maps, locks and counters are unavailable",
-          "'gossip top' names the voters and the cause. Reconnecting them, or starting them with their data directories, loses no data. Run 'gossip recover' only if their data is gone for good; the latest writes may then be lost.");
+          "Add --web HOST:PORT, or run 'gossip top', to see the cause and the remedy that fits the running nodes.");
     } else if (status == QuorumStatus.CONFLICT) {
       findings.failed(
           QUORUM,

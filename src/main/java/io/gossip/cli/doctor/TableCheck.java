@@ -106,7 +106,7 @@ final class TableCheck {
       findings.warning(
           NAMES,
           "several members share an address: " + String.join("; ", shared),
-          "If a member was renamed, run 'gossip force-leave' on the old name. Otherwise, check --advertise.");
+          "If a member was renamed, run 'gossip force-leave OLD-NAME'. Otherwise, check --advertise.");
     }
     nodes.stream()
         .map(RemoteNode::member)

@@ -13,6 +13,7 @@ import io.gossip.calls.CallSeries;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Newest;
+import io.gossip.member.internal.PeerProblems;
 import io.gossip.member.internal.Printable;
 import io.gossip.member.internal.Problem;
 import io.gossip.member.internal.QuorumStatus;
@@ -234,7 +235,10 @@ public final class QuorumReports {
             + node
             + " cannot use the Raft group, although most voters report no fault"
             + (loss.cause().isEmpty() ? "" : ". In its view, " + loss.cause()),
-        "Check the log of " + node + ", and test its links to the voters with 'gossip doctor'.");
+        "Check the log of "
+            + node
+            + ", and test its links to the voters with "
+            + PeerProblems.DOCTOR);
   }
 
   /** The reports that describe the present, with each contradicted loss as that node's problem. */

@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Collects the input of {@link Health#of} for every route that reports health. */
 public final class HealthMonitor {
@@ -44,13 +45,16 @@ public final class HealthMonitor {
   private final PeerWatch watch;
   private final RecentNotes notes;
   private final Supplier<List<Problem>> server;
+  private final UnaryOperator<Health> completeCommands;
 
   public HealthMonitor(
       Vertx vertx,
       PeerRequests peer,
       PeerWatch watch,
       RecentNotes notes,
-      Supplier<List<Problem>> server) {
+      Supplier<List<Problem>> server,
+      UnaryOperator<Health> completeCommands) {
+    this.completeCommands = completeCommands;
     this.server = server;
     this.vertx = vertx;
     this.peer = peer;
@@ -95,11 +99,14 @@ public final class HealthMonitor {
     // The full list can hold a day of departed members. It is read only if an event is on its way.
     Future<List<Member>> members =
         watch.notLeft(inputs.peer.seq()).map(Future::succeededFuture).orElseGet(this::listed);
-    return members.compose(
-        list ->
-            drift.compose(
-                differing ->
-                    Workers.HEALTH.run(vertx, () -> Health.of(inputs.observe(list, differing)))));
+    return members
+        .compose(
+            list ->
+                drift.compose(
+                    differing ->
+                        Workers.HEALTH.run(
+                            vertx, () -> Health.of(inputs.observe(list, differing)))))
+        .map(completeCommands);
   }
 
   private Future<List<Member>> listed() {
