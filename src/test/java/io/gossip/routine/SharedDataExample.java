@@ -1,6 +1,5 @@
 package io.gossip.routine;
 
-import examples.Storefront;
 import io.gossip.soak.SequenceModel;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -28,7 +27,7 @@ final class SharedDataExample implements Example {
   private static final Pattern TOKEN_AND_NUMBER =
       Pattern.compile("(?s)" + OrderingStorefront.TOKEN_HEADER + ": (\\d+).*order (\\d+) ");
 
-  private final StorefrontExample storefront = new StorefrontExample();
+  private final StorefrontExample storefront = new StorefrontExample(OrderingStorefront.class);
   private final ShopExample shop = new ShopExample();
   private final List<SequenceModel> tokens =
       Stream.generate(() -> new SequenceModel("Fencing token")).limit(ITEMS).toList();
@@ -58,8 +57,6 @@ final class SharedDataExample implements Example {
   @Override
   public List<String> javaArguments() throws IOException {
     List<String> arguments = new ArrayList<>(storefront.javaArguments());
-    arguments.set(
-        arguments.indexOf(Storefront.class.getName()), OrderingStorefront.class.getName());
     arguments.add(0, "-Dorg.slf4j.simpleLogger.log.io.microraft=error");
     return arguments;
   }

@@ -114,6 +114,15 @@ final class Site extends ProcessCluster<Member> implements AutoCloseable {
     network.partition(gone, others);
   }
 
+  /** Drops all packets between two members until {@link #heal}. */
+  void partition(Member one, Member other) throws IOException, InterruptedException {
+    network.partition(List.of(one.host()), List.of(other.host()));
+  }
+
+  void heal() throws IOException, InterruptedException {
+    network.heal();
+  }
+
   void start(Member member) throws IOException {
     log("Starting %s on %s", member, member.address());
     register(member);
@@ -160,9 +169,23 @@ final class Site extends ProcessCluster<Member> implements AutoCloseable {
   /** Runs commands on the member's host, where {@code gossip} is this build, and returns stdout. */
   String shell(Member member, String commands) throws IOException, InterruptedException {
     log("On %s: %s", member, commands.strip().lines().findFirst().orElseThrow());
-    String gossip = String.join(" ", ChildJvm.command("-jar", System.getProperty("gossip.jar")));
-    String script = "gossip() { " + gossip + " \"$@\"; }\n" + commands;
+    String script = "gossip() { " + gossip() + " \"$@\"; }\n" + commands;
     return Processes.runChecked(on(member, List.of("bash", "-ec", script)), 120);
+  }
+
+  /** Runs one {@code gossip} command on the member's host until the result is closed. */
+  AutoCloseable background(Member member, String command) throws IOException {
+    String script = "exec " + gossip() + command.substring("gossip".length());
+    Process process =
+        on(member, List.of("bash", "-c", script))
+            .redirectErrorStream(true)
+            .redirectOutput(Files.createTempFile(folder, member.name(), ".log").toFile())
+            .start();
+    return () -> process.destroyForcibly().waitFor();
+  }
+
+  private static String gossip() {
+    return String.join(" ", ChildJvm.command("-jar", System.getProperty("gossip.jar")));
   }
 
   private ProcessBuilder on(Member member, List<String> command) {

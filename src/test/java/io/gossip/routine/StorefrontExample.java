@@ -25,6 +25,16 @@ final class StorefrontExample implements Example {
   private final Set<Entry> acknowledged = new HashSet<>();
   private Set<Entry> backedUp = Set.of();
   private int writes;
+  private final Class<? extends Storefront> verticle;
+
+  StorefrontExample() {
+    this(Storefront.class);
+  }
+
+  /** Runs a subclass of the example in its place. */
+  StorefrontExample(Class<? extends Storefront> verticle) {
+    this.verticle = verticle;
+  }
 
   @Override
   public String prefix() {
@@ -43,7 +53,9 @@ final class StorefrontExample implements Example {
 
   @Override
   public List<String> javaArguments() throws IOException {
-    return Example.javaArguments("production", "run", Storefront.class);
+    return Example.javaArguments("production", "run", Storefront.class).stream()
+        .map(word -> word.equals(Storefront.class.getName()) ? verticle.getName() : word)
+        .toList();
   }
 
   @Override
