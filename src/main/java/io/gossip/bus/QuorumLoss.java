@@ -72,14 +72,20 @@ public record QuorumLoss(
   }
 
   public JsonObject toJson() {
-    return (cause.isEmpty() ? new JsonObject() : JsonObject.of("cause", cause))
-        .put("reportedBy", reportedBy)
-        .put("voters", new JsonArray(voters))
-        .put("missing", new JsonArray(missing))
-        .put("reason", reason)
-        .put("idle", new JsonArray(idle))
-        .put("durable", durable)
-        .put("recoverable", recoverable)
-        .put("keep", keep);
+    JsonObject json =
+        new JsonObject()
+            .put("reportedBy", reportedBy)
+            .put("voters", new JsonArray(voters))
+            .put("missing", new JsonArray(missing))
+            .put("reason", reason)
+            .put("idle", new JsonArray(idle))
+            .put("durable", durable);
+    if (!cause.isEmpty()) {
+      json.put("cause", cause);
+    }
+    if (!recoverable) {
+      json.put("recoverable", false);
+    }
+    return keep.isEmpty() ? json : json.put("keep", keep);
   }
 }
