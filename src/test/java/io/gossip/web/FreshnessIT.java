@@ -80,6 +80,10 @@ class FreshnessIT extends NineOnThePage {
 
   @Test
   void aNewKeyAppearsInTheSharedStateOfAllMembers() {
+    // The fake peer would ignore the filter.
+    look.page.route(
+        Pattern.compile(".*/state\\?only=.*"),
+        route -> Dashboard.respond(route, "{\"entries\":[]}"));
     publishes("first");
     look.at("?page=members&view=shared");
     assertThat(look.find(".everyone thead")).containsText("first");

@@ -56,9 +56,26 @@ class PausedAgentIT extends InTheBrowser {
       // The page gives up its connection after 16 to 18 seconds of silence.
       assertThat(banner).containsText(Pattern.compile(" for ([2-5]\\d s|\\d+ min)"));
       assertEquals(false, look.page.evaluate("Boolean(window.lookedLive)"));
-      for (String tab : List.of("Services", "Shared data", "History", "Metrics", "Members")) {
-        look.find("nav.pages a", tab).click();
+      for (String page :
+          List.of(
+              "Services",
+              "Shared data",
+              "History",
+              "Events",
+              "Metrics",
+              "Members",
+              "Topology",
+              "Latency",
+              "Views",
+              "List")) {
+        look.find("nav a", page).click();
         assertThat(look.page).hasTitle(Pattern.compile("^No connection"));
+        assertThat(
+                look.find("main .empty")
+                    .filter(
+                        new Locator.FilterOptions()
+                            .setHasNotText(Pattern.compile("^(Loading|Cannot load)"))))
+            .hasCount(0);
       }
       look.find("[data-member='a'] a").click();
       assertThat(look.find("[aria-label='Shared state'] .empty"))
