@@ -4,13 +4,14 @@ import { members } from "./cluster.js";
 import { count, Figures, number, percent, raftCondition, size } from "./figures.js";
 import { findings, withCommands } from "./health.js";
 import { About, MemberLink, Names } from "./links.js";
+import { Loaded } from "./loaded.js";
 import { NotKept } from "./machine.js";
 import { visible } from "./names.js";
 import { nameCell, Notice, Part, StateLabel } from "./parts.js";
 import { polled } from "./polling.js";
 import { get } from "./requests.js";
 import { signals } from "./signals.js";
-import { Ago, clock, Dash, exact, shortTime, timeOfDay } from "./time.js";
+import { Ago, clock, Dash, exact, shortTime } from "./time.js";
 import { quorumLoss } from "./voting.js";
 
 const REFRESH_MILLIS = 2000;
@@ -191,7 +192,7 @@ export const ClusterPage = {
     const latest = polled(/** @returns {Promise<Api.Cluster>} */ () => get(`cluster?${new URLSearchParams({ filter: wanted() })}`), REFRESH_MILLIS,
       { input: wanted, condition: raftCondition });
     return () => {
-      const { data: status, at, problem } = latest.value;
+      const status = latest.value.data;
       const live = clock.past == null;
       return h("section", { class: "panel cluster-page", "aria-label": "Shared data" }, [
         h("div", { class: "toolbar" }, [
@@ -203,10 +204,7 @@ export const ClusterPage = {
             onInput: (/** @type {Event} */ event) => { text.value = /** @type {HTMLInputElement} */ (event.target).value; },
           }) : null,
         ]),
-        !live ? h(NotKept, { what: "Raft status or shared data" }) : [
-          problem ? Notice("stale", "Cannot load the cluster status", problem, status ? ` The figures below are from ${timeOfDay(at)}.` : "") : null,
-          status ? Status(status) : problem ? null : h("p", { class: "empty" }, "Loading…"),
-        ],
+        live ? Loaded(latest.value, "the cluster status", Status) : h(NotKept, { what: "Raft status or shared data" }),
       ]);
     };
   },

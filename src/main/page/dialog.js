@@ -2,7 +2,7 @@
 // One action at a time: what it needs, what it will do, and what came of it.
 import { h, nextTick, onMounted, onUnmounted, reactive, ref, shallowReactive, watch } from "./lib/vue.js";
 import { self } from "./cluster.js";
-import { linkState } from "./feed.js";
+import { dataState } from "./freshness.js";
 import { Login, Unlock } from "./login.js";
 import { PRESSED_ONCE } from "./once.js";
 import { DONE, explained, Heading, outcomeOf, Overdue } from "./outcome.js";
@@ -83,7 +83,7 @@ function Doubts() {
   if (!session.allowed && session.known) {
     return h("p", { class: "doubt" }, session.reason);
   }
-  return ["live", "connecting"].includes(linkState.value.name) ? null
+  return ["live", "connecting"].includes(dataState.value) ? null
     : h("p", { class: "doubt" }, `The dashboard is not showing live data, so the cluster may have changed.`);
 }
 

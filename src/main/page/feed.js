@@ -4,7 +4,7 @@ import { computed, onMounted, onUnmounted, watch } from "./lib/vue.js";
 import { caughtUp, cluster, happened, refreshed, relisted, said, total } from "./cluster.js";
 import { balancer, lookForBalancer, responderOf, Unreachable } from "./delivery.js";
 import { followed, followMember } from "./followed.js";
-import { dataState, disconnected, heard, renewing, SILENCE_MILLIS, source } from "./freshness.js";
+import { disconnected, heard, renewing, SILENCE_MILLIS, source } from "./freshness.js";
 import { get, openStream, readFrom } from "./requests.js";
 import { askSession, session } from "./session.js";
 import { measured, signals } from "./signals.js";
@@ -22,9 +22,6 @@ const REFRESHED_AT_MOST = 1000; // members
 const LEAST_WAIT_MILLIS = 1000;
 const LONGEST_WAIT_MILLIS = 10_000;
 const REST_MILLIS = 10_000; // of a page that nobody looks at
-
-/** The state of the data, for dialog.js. */
-export const linkState = computed(() => ({ name: dataState.value }));
 
 let stream = null;
 let failures = 0;

@@ -130,7 +130,7 @@ export const changeable = (name) => session.allowed && clock.past == null && mem
 
 export function SharedKeys(name, entries) {
   if (!entries.length) {
-    return h("p", { class: "empty" }, clock.past == null ? "This member has no application keys." : "State keys are not recorded in the history.");
+    return h("p", { class: "empty" }, "This member has no application keys.");
   }
   const own = changeable(name) && !entries.some(({ key }) => isInternal(key));
   return h("div", { class: "scroll" }, h("table", { class: "plain-table keys" }, [
