@@ -91,10 +91,14 @@ final class ActionFacts {
   private ActionFacts() {}
 
   static Fact of(AuditEntry entry) {
+    boolean maintenance = entry.action().equals("away") && !entry.about().isEmpty();
     Phrase phrase =
-        PHRASES.getOrDefault(entry.action(), new Phrase("called", "call", " " + entry.action()));
+        maintenance
+            ? maintenance(entry.about())
+            : PHRASES.getOrDefault(
+                entry.action(), new Phrase("called", "call", " " + entry.action()));
     Sentence object =
-        entry.about().isEmpty()
+        maintenance || entry.about().isEmpty()
             ? Sentence.of(phrase.object())
             : Sentence.of(phrase.beforeTarget()).quote(entry.about());
     boolean done = entry.outcome().equals("done");
@@ -108,6 +112,13 @@ final class ActionFacts {
                 .words(outcome(entry));
     Fact fact = Fact.of(done ? Kind.ACTION : Kind.NO_ACTION, entry.at(), sentence);
     return (done || partial) && !READ_ONLY.contains(entry.action()) ? fact.asChange() : fact;
+  }
+
+  private static Phrase maintenance(String durationMillis) {
+    String object = " the maintenance of this peer";
+    return durationMillis.equals("0")
+        ? new Phrase("ended", "end", object)
+        : new Phrase("started", "start", object);
   }
 
   private static String outcome(AuditEntry entry) {

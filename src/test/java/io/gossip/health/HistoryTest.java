@@ -256,6 +256,17 @@ class HistoryTest {
   }
 
   @Test
+  void theStartAndTheEndOfMaintenanceDiffer() {
+    actions.add(new AuditEntry(3_000, "local", "::1", "", "away", "900000", "done", 200));
+    actions.add(new AuditEntry(4_000, "local", "::1", "", "away", "0", "done", 200));
+    assertEquals(
+        List.of(
+            "A local user started the maintenance of this peer.",
+            "A local user ended the maintenance of this peer."),
+        steps());
+  }
+
+  @Test
   void actionsNameTheirTargetAndOutcome() {
     actions.add(new AuditEntry(3_000, "ada", "::1", "", "state/set", "mode", "refused", 403));
     actions.add(new AuditEntry(4_000, "", "::1", "", "state/set", "", "refused", 401));
