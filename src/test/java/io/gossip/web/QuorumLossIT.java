@@ -77,13 +77,18 @@ class QuorumLossIT extends InTheBrowser {
       assertThat(dashboard.find("dialog .effect")).containsText("does not restore the quorum");
 
       dashboard.at("");
-      dashboard.find(".is-quorum button", "Recover").click();
+      dashboard.find(".is-quorum button", "Recover").press("Enter");
       assertThat(dashboard.find("dialog .effect")).containsText("Fewer nodes are present");
       assertThat(dashboard.find("dialog .effect")).containsText("split brain");
-      dashboard.find("dialog .go", "Recover with fewer nodes").click();
+      dashboard.page.keyboard().press("Tab");
+      assertThat(dashboard.find("dialog .go", "Recover with fewer nodes")).isFocused();
+      dashboard.page.keyboard().press("Enter");
       assertThat(dashboard.find("dialog .result")).containsText("continue with data");
       assertEquals("v", cluster.read());
       assertThat(dashboard.find(".is-quorum")).hasCount(0);
+      dashboard.page.keyboard().press("Enter");
+      assertThat(dashboard.find("dialog")).hasCount(0);
+      assertThat(dashboard.find("body :focus")).hasCount(1);
     }
   }
 
