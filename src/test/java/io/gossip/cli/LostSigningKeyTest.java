@@ -50,7 +50,7 @@ class LostSigningKeyTest {
         vertx,
         30,
         () -> vertx.executeBlocking(() -> Console.run("why", "b", "--web", site.url()).out()),
-        why -> why.contains("new signing key") && why.contains("`gossip force-leave b`"));
+        why -> why.contains("new signing key") && why.contains("'gossip force-leave b'"));
     assertEquals(0, Console.run("force-leave", "b", "--web", site.url()).exit());
     peers.awaitState("a", 40, "b", MemberState.ALIVE);
   }

@@ -95,7 +95,7 @@ class MovedPeerTest {
     String test = "127.0.0.1:" + restartWithTwoNewMembers(options -> options).actualPort();
     rig.until(
         mover::stats,
-        stats -> String.valueOf(stats.getValue("problems")).contains("`gossip join " + test + "`"));
+        stats -> String.valueOf(stats.getValue("problems")).contains("'gossip join " + test + "'"));
 
     within(30, mover.join(List.of(test)));
     rig.peers.awaitState("test", 10, "prod-2", MemberState.ALIVE);

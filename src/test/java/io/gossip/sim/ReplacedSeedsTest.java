@@ -94,7 +94,7 @@ class ReplacedSeedsTest {
   private void followTheAdvice() {
     SimPeer mover = sim.peer("mover");
     String advice = mover.peer().currentProblems(sim.now()).get(0).advice();
-    String address = advice.replaceAll(".*`gossip join (\\S+)`.*", "$1");
+    String address = advice.replaceAll(".*'gossip join (\\S+)'.*", "$1");
     mover.peer().join(mover.now(), MemberAddress.parse(address), mover.effects());
   }
 

@@ -163,7 +163,7 @@ class SignedMembersTest {
     sim.runFor(30 * SECOND);
     Member held = sim.peer("peer-2").member("peer-4");
     assertNotEquals(sim.peer("peer-4").address(), held.address(), "its name is not free");
-    String remedy = "run `gossip force-leave peer-4`";
+    String remedy = "run 'gossip force-leave peer-4";
     assertTrue(problems("peer-4").contains(remedy), problems("peer-4"));
     assertTrue(problems("peer-0").contains("with a new signing key"), problems("peer-0"));
     assertTrue(problems("peer-0").contains(remedy), problems("peer-0"));
