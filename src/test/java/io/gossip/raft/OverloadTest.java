@@ -216,7 +216,8 @@ class OverloadTest {
     cluster.network.loss = 0.2;
     List<CompletableFuture<String>> counts = new ArrayList<>();
     List<CompletableFuture<String>> locks = new ArrayList<>();
-    for (int i = 0; i < 40; i++) {
+    // The reserve admits a burst that fits into the leader's pending writes, so this one is larger.
+    for (int i = 0; i < 100; i++) {
       counts.add(result(caller.ask(Operation.add(prefix + i, 100), 60_000), Outcome::number));
       locks.add(result(caller.lock(prefix + i, 60_000), _ -> "held"));
     }
