@@ -59,7 +59,7 @@ record QuorumAdvice(
             : "no majority of the voters has the data: %s came back without it"
                 .formatted(SomeNames.all(emptied)));
     text.addAll(views.durable() ? onDisk(view, down, emptied) : inMemory(view, down));
-    return text;
+    return List.copyOf(text);
   }
 
   /** Whether the member of a missing voter runs, but does not hold that voter's replica. */
