@@ -32,6 +32,9 @@ final class Router {
   /** A server gives up this much earlier than the sender, to report that a request did not run. */
   private static final long MAX_REPLY_MARGIN_MILLIS = 500;
 
+  /** Covers the error of a {@link RemoteClock} for a request that is sent just before its end. */
+  private static final long CLOCK_MARGIN_MILLIS = 50;
+
   /**
    * How long a task and a request that it has made must both last before the task counts as waiting
    * for it. A handler may send a request and complete without its response.
@@ -390,7 +393,8 @@ final class Router {
     } else {
       call.attempt = ++lastAttempt;
       call.sentDeadline = call.deadline();
-      long margin = Math.min(left / 5, MAX_REPLY_MARGIN_MILLIS);
+      long least = Math.min(call.timeoutMillis / 5, CLOCK_MARGIN_MILLIS);
+      long margin = Math.clamp(left / 5, least, MAX_REPLY_MARGIN_MILLIS);
       flow.target.send(
           new Request(
               call.attempt, flow.targetVersion, call.deadline() - margin, flow.key, call.payload));

@@ -9,6 +9,8 @@ import io.gossip.LongSimulation;
 import io.gossip.keyed.ScriptedCluster.Application;
 import io.gossip.keyed.ScriptedCluster.Call;
 import io.gossip.keyed.ScriptedCluster.Node;
+import io.gossip.member.MemberEventType;
+import io.gossip.member.MemberState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -72,6 +74,42 @@ class KeyedRequestsTest {
     cluster.heal(b);
     cluster.run(2_000);
     assertEquals(List.of(), cluster.events);
+  }
+
+  @Test
+  void aRequestThatIsSentJustBeforeItsEndLeavesRoomForTheErrorOfTheClock() {
+    int started = 0;
+    for (long timeout = 500; timeout < 800; timeout += 10) {
+      ScriptedCluster split = new ScriptedCluster();
+      Node sender = split.start("a", PLAIN);
+      List<Node> others = List.of(split.start("b", PLAIN), split.start("c", PLAIN));
+      String key = keysOf("b", 1, "a", "b", "c").get(0);
+      List<Long> starts = new ArrayList<>();
+      split.application =
+          new Application() {
+            @Override
+            public void handle(Node node, Task task, String request, Runnable done) {
+              starts.add(sender.now());
+              done.run();
+            }
+          };
+      split.cutOff(sender);
+      long end = sender.now() + timeout;
+      sender.request(key, "", timeout);
+      split.run(495);
+      for (Node other : others) {
+        split.setLink(sender, other, true);
+        other.see(sender, MemberEventType.JOIN, MemberState.ALIVE);
+        sender.see(other, MemberEventType.JOIN, MemberState.ALIVE);
+      }
+      split.run(2_000);
+
+      // A reading of the server's clock can be 10 ms late, and drift by 15 ms in a 30 s partition.
+      assertEquals(
+          List.of(), starts.stream().filter(at -> at + 25 > end).toList(), timeout + " ms");
+      started += starts.size();
+    }
+    assertTrue(started > 0 && started < 30, "The timeouts must span the reunion: " + started);
   }
 
   @Test
