@@ -16,19 +16,23 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Decides from a listing of the keys which members a step of a rotation would lock out. Members
- * that are leaving or have left do not count.
+ * that are leaving, have left or have been replaced do not count.
  */
 @NullMarked
 public final class RotationRule {
   private static final int MAX_NAMES = 20;
 
   private final List<Member> members;
+  private final List<String> replaced;
   private final Map<String, KeyResponse> listing;
 
   /**
+   * @param replaced the failed members whose place a new member has taken
    * @param listing each member's response to {@link KeyOperation#LIST}
    */
-  public RotationRule(List<Member> members, Map<String, KeyResponse> listing) {
+  public RotationRule(
+      List<Member> members, List<String> replaced, Map<String, KeyResponse> listing) {
+    this.replaced = List.copyOf(replaced);
     this.members = List.copyOf(members);
     this.listing = new TreeMap<>(listing);
   }
@@ -49,11 +53,15 @@ public final class RotationRule {
     return counts;
   }
 
-  /** Returns what would prevent a rotation to a new key, with the remedies. */
+  /** Returns what would prevent a rotation to a new key, and whom it would leave behind. */
   public List<String> warnings() {
     List<String> risks = new ArrayList<>();
     addFailed(risks);
     addUnsaved(risks, UnsavedKeys::reported);
+    add(
+        risks,
+        "The change will not reach %s (failed and replaced): to return, each needs the new key.",
+        replaced);
     return risks;
   }
 
@@ -97,7 +105,7 @@ public final class RotationRule {
         risks,
         "The change would not reach %s (failed): start each again and repeat the rotation from the"
             + " install step, or mark it as left (force-leave) if it will not return.",
-        names(MemberState.DEAD));
+        names(MemberState.DEAD).stream().filter(name -> !replaced.contains(name)).toList());
   }
 
   private void addUnsaved(List<String> risks, Predicate<KeyResponse> affected) {

@@ -80,6 +80,16 @@ class RotationRefusalTest {
   }
 
   @Test
+  void aFailedMemberThatHasBeenReplacedDoesNotPreventARotation() throws Exception {
+    startB(withKeyring());
+    crashB();
+    peers.start(withoutKeyring().setName("c").setKeyring(folder.resolve("c").toString()));
+    Waiting.until(peers.vertx(), 60, client::stats, stats -> stats.containsKey("replaced"));
+    rotate();
+    assertThat(await(client.listKeys()).keys()).isEqualTo(Map.of(NEW, 2));
+  }
+
+  @Test
   void aMemberWithoutAKeyringIsRestartedWithOne() throws Exception {
     startB(withoutKeyring());
     complete(client.installKey(NEW));

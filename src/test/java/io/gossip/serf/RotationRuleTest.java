@@ -25,7 +25,7 @@ class RotationRuleTest {
 
   private static RotationRule rule(MemberState stateOfB, Map<String, KeyResponse> listing) {
     return new RotationRule(
-        List.of(member("a", MemberState.ALIVE), member("b", stateOfB)), listing);
+        List.of(member("a", MemberState.ALIVE), member("b", stateOfB)), List.of(), listing);
   }
 
   private static Bytes key(String text) {

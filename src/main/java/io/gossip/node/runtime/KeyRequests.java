@@ -78,7 +78,10 @@ final class KeyRequests {
   }
 
   private Future<RotationRule> rule(Map<String, KeyResponse> listing) {
-    return node.members().map(list -> new RotationRule(list.members(), listing));
+    return node.call(running -> Future.succeededFuture(running.peer().replaced()))
+        .compose(
+            replaced ->
+                node.members().map(list -> new RotationRule(list.members(), replaced, listing)));
   }
 
   private static JsonObject listingReply(KeyOutcome listed, RotationRule rule) {
