@@ -68,7 +68,9 @@ class ShortageFindingsTest {
 
   @Test
   void aLostQuorumKeepsItsHeadlineAndItsWarningOfDataLoss() {
-    new QuorumLoss("a", List.of("a", "b", "c"), List.of(), "no leader. The latest writes may be lost").addTo(stats);
+    new QuorumLoss(
+            "a", List.of("a", "b", "c"), List.of(), "no leader. The latest writes may be lost")
+        .addTo(stats);
     Health health = health(problem("cpu-shortage", false, "b", "c"));
     assertThat(health.headline()).startsWith("Quorum lost");
     assertThat(advice(health, "quorum"))
