@@ -4,6 +4,7 @@ import static io.gossip.raft.SimulatedCluster.INCREMENT;
 import static io.gossip.raft.SimulatedCluster.onKey;
 import static io.gossip.raft.SimulatedCluster.put;
 import static io.gossip.raft.model.Later.ignore;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -216,8 +217,7 @@ class OverloadTest {
     cluster.network.loss = 0.2;
     List<CompletableFuture<String>> counts = new ArrayList<>();
     List<CompletableFuture<String>> locks = new ArrayList<>();
-    // The reserve admits a burst that fits into the leader's pending writes, so this one is larger.
-    for (int i = 0; i < 100; i++) {
+    for (int i = 0; i < 40; i++) {
       counts.add(result(caller.ask(Operation.add(prefix + i, 100), 60_000), Outcome::number));
       locks.add(result(caller.lock(prefix + i, 60_000), _ -> "held"));
     }
@@ -236,6 +236,43 @@ class OverloadTest {
     }
     cluster.network.run(1_000);
     assertEquals(Collections.frequency(locked, "held"), caller.status().takenCount());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ADD", "LOCK"})
+  void aBurstOfNewCountersOrLocksStaysWithinTheLimit(Kind kind) {
+    limit(new Limits(MB, 300_000, 1_000, 16 * MB));
+    Consensus leader = cluster.settled(3, 0).get(0).consensus;
+    String prefix = "x".repeat(10_000);
+    List<CompletableFuture<String>> calls = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      calls.add(
+          kind == Kind.LOCK
+              ? result(leader.lock(prefix + i, 60_000), _ -> "done")
+              : result(leader.ask(Operation.add(prefix + i, 1), 60_000), _ -> "done"));
+    }
+    assertThat(calls.stream().map(cluster::await))
+        .containsOnly("done", "RejectedExecutionException");
+    assertThat(leader.status().state().bytes()).isBetween(240_000L, 300_000L);
+  }
+
+  @Test
+  void pendingWritesThatAddNoCounterOrLockLeaveTheirReserveFree() {
+    limit(new Limits(MB, MB + 100_000, 1_000, 16 * MB));
+    Node node = cluster.settled(3, 0).get(0);
+    String name = "x".repeat(10_000);
+    cluster.ask(node, put("k", MB));
+    cluster.ask(node, Operation.add(name, 1));
+
+    List<CompletableFuture<?>> calls = new ArrayList<>();
+    calls.add(node.consensus.ask(put("k", MB), 10_000));
+    for (int i = 0; i < 40; i++) {
+      calls.add(node.consensus.ask(Operation.add(name, 1), 10_000));
+      calls.add(node.consensus.ask(Operation.add(name + "new", 1), 10_000));
+      calls.add(node.consensus.lock("l" + i, 10_000));
+    }
+    calls.forEach(cluster::await);
+    assertEquals(40, cluster.ask(node, Operation.of(Kind.COUNT, name + "new")).number());
   }
 
   private static <T> CompletableFuture<String> result(

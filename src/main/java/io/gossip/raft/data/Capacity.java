@@ -41,14 +41,10 @@ public final class Capacity {
 
   private Capacity() {}
 
-  /**
-   * Returns the operation, or its refusal if it would exceed the limit.
-   *
-   * @param pendingBytes the size of the admitted writes that the state does not contain yet
-   */
+  /** Returns the operation, or its refusal if it would exceed the limit. */
   public static Operation admit(
-      Operation operation, DataStateMachine state, long limit, long pendingBytes) {
-    if (!operation.isRefusable() || fits(operation, state, limit, pendingBytes)) {
+      Operation operation, DataStateMachine state, long limit, PendingGrowth pending) {
+    if (!operation.isRefusable() || fits(operation, state, limit, pending)) {
       return operation;
     }
     Operation refusal =
@@ -77,32 +73,27 @@ public final class Capacity {
 
   /** The state is searched only near the limit. */
   private static boolean fits(
-      Operation operation, DataStateMachine state, long limit, long pendingBytes) {
+      Operation operation, DataStateMachine state, long limit, PendingGrowth pending) {
     long reserve = Math.max(MIN_RESERVE_BYTES, limit / RESERVE_DIVISOR);
     long answers = state.answerBytes() - reserve;
     if (answers > 0) {
       answers -= state.answerBytesConfirmedBy(operation.caller());
     }
-    long free = Math.max(0, limit - state.bytes() - pendingBytes - Math.max(0, answers));
+    long free = Math.max(0, limit - state.bytes() - pending.bytes() - Math.max(0, answers));
     String name = operation.name();
     return switch (operation.kind()) {
       case LOCK ->
-          LockTable.bytes(name, operation.caller()) <= Math.max(free, reserve - state.lockBytes())
+          LockTable.bytes(name, operation.caller())
+                  <= Math.max(free, reserve - state.lockBytes() - pending.lockBytes())
               || OWN_LOCK_PREFIXES.stream().anyMatch(name::startsWith);
       case ADD, SET_IF ->
-          Counters.bytes(name) <= Math.max(free, reserve - state.counters().bytes())
-              || !createsCounter(operation, state);
+          Counters.bytes(name)
+                  <= Math.max(free, reserve - state.counters().bytes() - pending.counterBytes())
+              || !pending.createsCounter(operation, state);
       default ->
           MapStore.maxGrowth(operation) <= free
               || OWN_MAPS.contains(name)
               || state.growth(operation) <= free;
     };
-  }
-
-  private static boolean createsCounter(Operation write, DataStateMachine state) {
-    return state.counters().get(write.name()) == 0
-        && (write.kind() == Kind.ADD
-            ? write.increment() != 0
-            : write.expectedCount() == 0 && write.newCount() != 0);
   }
 }

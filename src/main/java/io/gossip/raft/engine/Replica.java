@@ -8,6 +8,7 @@ import io.gossip.raft.data.DataStateMachine;
 import io.gossip.raft.data.DataStateMachine.Waiting;
 import io.gossip.raft.data.DataSummary;
 import io.gossip.raft.data.LogClock;
+import io.gossip.raft.data.PendingGrowth;
 import io.gossip.raft.data.WriteBatches;
 import io.gossip.raft.message.ControlMessage;
 import io.gossip.raft.message.Outbox;
@@ -296,6 +297,10 @@ public final class Replica {
     return writes.pendingBytes();
   }
 
+  public PendingGrowth pendingGrowth() {
+    return writes.growth();
+  }
+
   /** When it last took a snapshot, epoch ms; 0 for never. */
   public long snapshotAt() {
     return data.snapshotAt();
@@ -374,7 +379,7 @@ public final class Replica {
    * overloaded. A retry of a pending write is not appended again.
    */
   public CompletableFuture<Outcome> write(Operation operation) {
-    return writes.write(operation);
+    return writes.write(operation, state());
   }
 
   private boolean soleVoter() {

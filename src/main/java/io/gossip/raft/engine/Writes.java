@@ -2,6 +2,8 @@ package io.gossip.raft.engine;
 
 import static io.gossip.raft.model.Later.then;
 
+import io.gossip.raft.data.DataStateMachine;
+import io.gossip.raft.data.PendingGrowth;
 import io.gossip.raft.data.WriteBatches;
 import io.gossip.raft.message.RetainedLog;
 import io.gossip.raft.model.Endpoint;
@@ -27,6 +29,7 @@ final class Writes {
   private final RetainedLog log;
   private final WriteBatches batches;
   private final Map<Object, CompletableFuture<Outcome>> pending = new HashMap<>();
+  private final PendingGrowth growth = new PendingGrowth();
   private long pendingBytes;
 
   /** Writes that wait for room in the log. */
@@ -43,7 +46,11 @@ final class Writes {
     return pendingBytes;
   }
 
-  CompletableFuture<Outcome> write(Operation operation) {
+  PendingGrowth growth() {
+    return growth;
+  }
+
+  CompletableFuture<Outcome> write(Operation operation, DataStateMachine state) {
     Caller caller = operation.caller();
     // A retry joins the pending write. Callers retry when the log is slow, and their copies would
     // make it slower still.
@@ -66,6 +73,7 @@ final class Writes {
     pending.put(identity, written);
     long bytes = operation.heapBytes();
     pendingBytes += bytes;
+    Runnable uncount = growth.add(operation, state);
     Runnable append =
         () ->
             then(
@@ -73,6 +81,7 @@ final class Writes {
                 (done, problem) -> {
                   pending.remove(identity);
                   pendingBytes -= bytes;
+                  uncount.run();
                   if (problem == null) {
                     written.complete(done);
                   } else {

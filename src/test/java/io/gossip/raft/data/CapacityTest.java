@@ -56,7 +56,7 @@ class CapacityTest {
   }
 
   private Outcome serve(Operation request) {
-    return state.apply(index, Capacity.admit(request, state, limit, 0));
+    return state.apply(index, Capacity.admit(request, state, limit, new PendingGrowth()));
   }
 
   private boolean accepts(Operation operation) {
@@ -178,7 +178,8 @@ class CapacityTest {
   void aRefusalThatAnEarlierReleaseRemembersIsNeitherACountNorAGrant() {
     Stream.of("additions", "locks").forEach(this::fill);
     for (Operation request : List.of(Operation.add("new", 1), Operation.of(Kind.LOCK, "new"))) {
-      Operation refusal = Capacity.admit(next("a", request.refusable()), state, limit, 0);
+      Operation refusal =
+          Capacity.admit(next("a", request.refusable()), state, limit, new PendingGrowth());
       assertThat(refusal.kind()).isEqualTo(Kind.SET_IF);
       assertThat(refusal.expectedCount()).as("no count of refusals matches").isNegative();
     }

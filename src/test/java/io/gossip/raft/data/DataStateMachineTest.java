@@ -322,8 +322,10 @@ class DataStateMachineTest {
   void aWriteBeyondTheCapacityIsReplacedByItsRefusal() {
     Operation put = on(Kind.PUT, "k", "v").from(caller("a", 1));
     long needed = state.growth(put);
-    assertThat(Capacity.admit(put, state, needed, 0)).isSameAs(put);
-    assertThat(Capacity.refused(put, apply(Capacity.admit(put, state, needed, 1)))).isTrue();
+    PendingGrowth pending = new PendingGrowth();
+    assertThat(Capacity.admit(put, state, needed, pending)).isSameAs(put);
+    pending.add(on(Kind.PUT, "other", "v"), state);
+    assertThat(Capacity.refused(put, apply(Capacity.admit(put, state, needed, pending)))).isTrue();
     assertThat(Capacity.refused(put, apply(put))).as("a late copy of the request").isTrue();
     assertThat(get("k")).isNull();
     assertThat(new Inventory(state).refusedWrites()).isEqualTo(1);
