@@ -35,9 +35,10 @@ final class PseudoTerminal implements AutoCloseable {
     Assumptions.assumeTrue(
         OS.LINUX.isCurrentOs() && Files.exists(SCRIPT), "script (util-linux) is not installed");
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    // A shell starts background jobs with SIGINT ignored, which all their descendants inherit.
     String command =
         String.format(
-            "exec %s -XX:TieredStopAtLevel=1 -cp '%s' %s %s",
+            "exec env --default-signal=INT %s -XX:TieredStopAtLevel=1 -cp '%s' %s %s",
             java,
             System.getProperty("java.class.path"),
             Main.class.getName(),
@@ -47,7 +48,8 @@ final class PseudoTerminal implements AutoCloseable {
             new ProcessBuilder(SCRIPT.toString(), "-qefc", command, "/dev/null")
                 .redirectErrorStream(true));
     // A read cannot be interrupted, but ends with the process.
-    CompletableFuture.delayedExecutor(SECONDS, TimeUnit.SECONDS).execute(process::destroyForcibly);
+    CompletableFuture.delayedExecutor(SECONDS, TimeUnit.SECONDS)
+        .execute(() -> Processes.killTree(process));
     return new PseudoTerminal(process);
   }
 
@@ -81,6 +83,6 @@ final class PseudoTerminal implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroyForcibly();
+    Processes.killTree(process);
   }
 }
