@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.List;
+import java.util.Objects;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /** Reads and replaces text files. They are read as UTF-8, unless they have a byte-order mark. */
@@ -163,6 +164,15 @@ public final class TextFile {
       return true;
     } catch (FileSystemException e) {
       return false;
+    }
+  }
+
+  /** Creates the directory of a file if it is missing, together with its parents. */
+  public static void createDirectoryOf(Path file) throws IOException {
+    Path directory = file.toAbsolutePath().getParent();
+    if (directory != null && !Files.isDirectory(directory)) {
+      Files.createDirectories(directory);
+      flushDirectory(Objects.requireNonNullElse(directory.getParent(), directory));
     }
   }
 

@@ -71,6 +71,12 @@ final class KeyringFile {
   }
 
   private NodeKeys create(Keyring keyring) {
+    // Only at the start: a directory that vanishes later may be a volume that was unmounted.
+    try {
+      TextFile.createDirectoryOf(Path.of(path));
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot write the keyring " + path + ": " + e, e);
+    }
     // First, so that a crash cannot leave a protected keyring with a wrong key.
     mark(List.of(text(keyring.toBase64())));
     write(keyring.toBase64());

@@ -69,6 +69,7 @@ final class SigningKey {
     }
     String key = generate();
     try {
+      TextFile.createDirectoryOf(file);
       TextFile.renew(file, key + "\n");
     } catch (IOException e) {
       throw new IllegalArgumentException(

@@ -144,7 +144,7 @@ public final class FileGuard {
       throw new ClosedChannelException();
     }
     Path file = target(path);
-    createDirectory(directory(file));
+    TextFile.createDirectoryOf(file);
     own(file);
     Path draft = file.resolveSibling(file.getFileName() + ".new");
     copyTo(draft);
@@ -175,13 +175,6 @@ public final class FileGuard {
 
   private static Path directory(Path file) {
     return Objects.requireNonNullElse(file.getParent(), file);
-  }
-
-  private static void createDirectory(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      Files.createDirectories(directory);
-      TextFile.flushDirectory(directory(directory));
-    }
   }
 
   /**

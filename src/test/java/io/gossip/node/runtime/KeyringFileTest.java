@@ -64,6 +64,23 @@ class KeyringFileTest {
     assertEquals(directory, forced.subList(second + 1, forced.size()));
   }
 
+  @Test
+  void theDirectoryOfANewKeyringOrSigningKeyIsCreated() throws Exception {
+    Path keyring = folder.resolve("a/b/keys");
+    Vertx vertx = Vertx.vertx();
+    try {
+      await(KeyringFile.open(vertx, options(KEY).setKeyring(keyring.toString())));
+    } finally {
+      await(vertx.close());
+    }
+    assertThat(keyring).content().contains(KEY);
+    assertThat(keyring.resolveSibling("keys.unconfirmed")).exists();
+
+    Path signingKey = folder.resolve("c/d/signing");
+    String key = SigningKey.ofFile(signingKey.toString());
+    assertThat(signingKey).hasContent(key);
+  }
+
   /** The configuration can be several rotations behind, and a restart may lie between them. */
   @Test
   void aPeerStartsWithItsKeyringIfItHasRetiredTheConfiguredKey() throws Exception {
