@@ -38,7 +38,9 @@ final class Reads {
     if (data.state().seesExpired(operation, time)) {
       // Expiry is committed first. A later leader whose time is behind would otherwise return an
       // entry that this read has reported as expired.
-      return writes.write(RaftCodec.newTerm()).thenCompose(done -> read(operation, null, time));
+      return writes
+          .write(RaftCodec.newTerm(), data.state())
+          .thenCompose(done -> read(operation, null, time));
     }
     if (witness != null && confirmedBy(witness)) {
       return CompletableFuture.completedFuture(data.state().look(operation));
