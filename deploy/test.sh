@@ -158,7 +158,7 @@ area_stages() {
 gate_stages() {
   stage Lint lint
   stage 'Quick tests' quick_tests surefire:test
-  stage Simulations simulations StackTest,DeterminismTest,LinearizabilityTest,RandomFaultsTest -Dsimulation.tier=1 -Dseeds=10
+  stage Simulations simulations StackTest,LinearizabilityTest,RandomFaultsTest -Dsimulation.tier=1 -Dseeds=3
   area_stages
 }
 

@@ -3,6 +3,7 @@ package io.gossip.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Slow;
 import io.gossip.cli.common.FieldText;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -20,6 +21,7 @@ class BenchCommandsTest {
   @TempDir private Path folder;
 
   @Test
+  @Slow
   void theOptionsReachThePeersAndStandInTheReport() {
     Console done =
         Console.runBench(

@@ -96,6 +96,7 @@ class NodesComeAndGoTest {
   }
 
   @Test
+  @Slow
   void tenThousandConsumersReachAllNodesAndAreRemovedTogether() throws Exception {
     Node asking = start();
     Node serving = start();
