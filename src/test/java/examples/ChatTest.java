@@ -51,7 +51,6 @@ class ChatTest {
 
   @Test
   void worksAcrossThreeMembers() throws Exception {
-    // tag::test[]
     members.startWithSharedData();
     int[] ports = new int[3];
     for (int i = 0; i < 3; i++) {
@@ -70,7 +69,6 @@ class ChatTest {
     }
     assertThat(ada.say(ports[2], "too many")).isEqualTo(429);
     assertThat(announced.take()).isGreaterThan(first);
-    // end::test[]
     assertThat(ada.logout(ports[0])).isEqualTo(302);
     assertThat(ada.say(ports[1], "gone")).isEqualTo(401);
     assertThat(heard).isEmpty();

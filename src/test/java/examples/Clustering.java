@@ -36,7 +36,6 @@ final class Clustering {
   }
 
   static Leadership cron(Vertx vertx, LongConsumer start, Runnable stop) {
-    // tag::leader[]
     return GossipClient.create(vertx)
         .leader("cron")
         .onChange(
@@ -47,7 +46,6 @@ final class Clustering {
                 stop.run(); // this node is not the leader
               }
             });
-    // end::leader[]
   }
 
   static Future<Vertx> withPostgres(

@@ -37,7 +37,6 @@ public final class ExistingApplication {
   }
 
   static void listen(Vertx vertx, Consumer<String> log) {
-    // tag::listen[]
     vertx
         .eventBus()
         .<JsonObject>localConsumer(
@@ -47,7 +46,6 @@ public final class ExistingApplication {
               String name = event.getJsonObject("member").getString("name");
               log.accept(event.getString("type") + " " + name);
             });
-    // end::listen[]
   }
 
   static Future<Long> countAlive(Vertx vertx) {

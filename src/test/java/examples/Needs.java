@@ -55,7 +55,6 @@ final class Needs {
   }
 
   Future<Buffer> service() {
-    // tag::service[]
     HttpClient httpClient =
         vertx
             .httpClientBuilder()
@@ -64,7 +63,6 @@ final class Needs {
             .build();
     RequestOptions target =
         new RequestOptions().setServer(new ServiceAddress("orders")).setHost("orders").setPort(80);
-    // end::service[]
     return httpClient
         .request(target.setURI("/"))
         .compose(request -> request.send().compose(HttpClientResponse::body))
@@ -84,20 +82,14 @@ final class Needs {
   }
 
   void events(Consumer<JsonObject> apply) {
-    // tag::events[]
     client.onEvent("deploy", apply::accept);
-    // end::events[]
   }
 
   Future<?> event() {
-    // tag::event[]
     return client.event("deploy", new JsonObject().put("version", 2));
-    // end::event[]
   }
 
   static Future<?> job(Gossip gossip, Duration period, Supplier<Future<?>> cleanUp) {
-    // tag::job[]
     return gossip.schedule("clean-up", period, (due, token) -> cleanUp.get());
-    // end::job[]
   }
 }

@@ -17,19 +17,15 @@ public final class OnlineAdmins {
 
   /** Lists the user until the socket closes. */
   public static Future<?> connected(GossipClient client, ServerWebSocket socket, String user) {
-    // tag::connected[]
     String key = "online." + UUID.randomUUID();
     socket.closeHandler(closed -> client.state().delete(key));
     return client.state().setTransient(key, JsonObject.of("user", user));
-    // end::connected[]
   }
 
   /** Returns each user once. */
   public static Future<List<String>> list(GossipClient client) {
-    // tag::list[]
     Function<StateEntry, String> user = e -> new JsonObject(e.value().text()).getString("user");
     Future<List<StateEntry>> online = client.state().listLive("online.");
     return online.map(all -> all.stream().map(user).distinct().toList());
-    // end::list[]
   }
 }

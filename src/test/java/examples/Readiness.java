@@ -9,7 +9,6 @@ public final class Readiness {
   private Readiness() {}
 
   public static void serve(Vertx vertx, Router router) {
-    // tag::ready[]
     GossipClusterManager manager = GossipClusterManager.of(vertx);
     router
         .get("/ready")
@@ -19,6 +18,5 @@ public final class Readiness {
                     .ready()
                     .otherwise(false)
                     .onSuccess(ready -> rc.response().setStatusCode(ready ? 200 : 503).end()));
-    // end::ready[]
   }
 }

@@ -12,7 +12,6 @@ import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.Tuple;
 import java.time.Duration;
 
-// tag::job[]
 /** Sends each due row as a request, and deletes it once the request has succeeded. */
 public class Reminders extends VerticleBase {
   static final String TABLE =
@@ -54,4 +53,3 @@ public class Reminders extends VerticleBase {
                     .execute(Tuple.of(row.getLong("id"))));
   }
 }
-// end::job[]

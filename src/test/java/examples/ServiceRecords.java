@@ -28,16 +28,12 @@ public final class ServiceRecords {
 
   /** Announces that this application serves orders. */
   public static Future<Record> publish(ServiceDiscovery discovery, String host, int port) {
-    // tag::publish[]
     return discovery.publish(
         HttpEndpoint.createRecord("orders", host, port, "/", new JsonObject().put("zone", "a")));
-    // end::publish[]
   }
 
   /** Who serves orders in zone a. */
   public static Future<List<Record>> find(ServiceDiscovery discovery) {
-    // tag::find[]
     return discovery.getRecords(new JsonObject().put("name", "orders").put("zone", "a"));
-    // end::find[]
   }
 }

@@ -15,7 +15,6 @@ final class ShardedCache {
   private final KeyOwnership ownership;
 
   ShardedCache(Vertx vertx, GossipClient client, UnaryOperator<String> render) {
-    // tag::owner[]
     group = client.group();
     ownership = group.ownership();
     LocalMap<String, String> pages = vertx.sharedData().getLocalMap("pages");
@@ -27,15 +26,12 @@ final class ShardedCache {
         });
     ownership.onChange(
         change -> pages.keySet().stream().filter(change::lost).forEach(pages::remove));
-    // end::owner[]
   }
 
   Future<String> page(String path) {
-    // tag::request[]
     return group
         .ready()
         .compose(_ -> ownership.request(path, "page", JsonObject.of("path", path)))
         .map(response -> response.json().getString("html"));
-    // end::request[]
   }
 }

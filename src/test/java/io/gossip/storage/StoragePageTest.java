@@ -62,7 +62,7 @@ class StoragePageTest {
     assertEquals(tables.get("events"), tables.remove("baseline"), "as the page says");
     String internals = Files.readString(WrittenPage.file("internals/store"));
     assertEquals(tables, said(internals, "== Tables"));
-    assertEquals(present("view"), said(page, "== Views"));
+    assertEquals(present("view"), said(internals, "== Views"));
   }
 
   @Test
