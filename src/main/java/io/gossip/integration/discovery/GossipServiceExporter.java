@@ -35,9 +35,9 @@ import org.slf4j.LoggerFactory;
  * disappear with the peer or with the verticle that registered the exporter. Records imported from
  * gossip are not exported.
  *
- * <p>Use only one exporter per peer, because it deletes unknown keys under its prefix. Configure it
- * with {@link DiscoveryOptions}. All records of a peer must fit in its 64 KiB of state; a record
- * that does not fit is logged and skipped.
+ * <p>It deletes unknown keys under its prefix, so a second exporter for the same peer is refused.
+ * Configure it with {@link DiscoveryOptions}. All records of a peer must fit in its 64 KiB of
+ * state; a record that does not fit is logged and skipped.
  */
 public final class GossipServiceExporter implements ServiceExporter, MemberFollower {
   private static final Logger LOG = LoggerFactory.getLogger(GossipServiceExporter.class);
@@ -51,6 +51,7 @@ public final class GossipServiceExporter implements ServiceExporter, MemberFollo
   private Rounds rounds;
   private Registration following;
   private Member self;
+  private Claim claim;
   private Runnable removeHook = () -> {};
   private boolean closed;
 
@@ -60,7 +61,8 @@ public final class GossipServiceExporter implements ServiceExporter, MemberFollo
     DiscoveryOptions options;
     try {
       options = new DiscoveryOptions(configuration);
-    } catch (IllegalArgumentException refused) {
+      claim = new Claim(vertx, this, options);
+    } catch (IllegalArgumentException | IllegalStateException refused) {
       ready.fail(refused);
       return;
     }
@@ -140,6 +142,7 @@ public final class GossipServiceExporter implements ServiceExporter, MemberFollo
               .compose(over -> following.close())
               .onComplete(
                   ended -> {
+                    claim.release();
                     removeHook.run();
                     self = null; // a second close must not delete the keys of a later exporter
                     caller.runOnContext(done);

@@ -2,6 +2,7 @@ package io.gossip.integration.discovery;
 
 import io.gossip.client.GossipClient;
 import io.gossip.client.internal.GroupFeed;
+import io.gossip.isolation.Contexts;
 import io.gossip.member.internal.Printable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -26,9 +27,10 @@ import org.slf4j.LoggerFactory;
  * is removed when the member has left or failed. The {@code gossip.member} metadata entry holds the
  * member's name.
  *
- * <p>Use only one importer per peer, because each publishes its own copy of every record. Configure
- * it with {@link DiscoveryOptions}. Startup completes once the initial records are imported. It
- * also succeeds if no peer is running yet, in which case records are imported when the peer starts.
+ * <p>A second importer for the same peer is refused. The records disappear with the verticle that
+ * registered the importer. Configure it with {@link DiscoveryOptions}. Startup completes once the
+ * initial records are imported. It also succeeds if no peer is running yet, in which case records
+ * are imported when the peer starts.
  */
 public final class GossipServiceImporter implements ServiceImporter {
   private static final Logger LOG = LoggerFactory.getLogger(GossipServiceImporter.class);
@@ -41,6 +43,8 @@ public final class GossipServiceImporter implements ServiceImporter {
   private Announcements announcements;
   private Rounds rounds;
   private GroupFeed feed;
+  private Claim claim;
+  private Runnable removeHook = () -> {};
   private boolean closed;
 
   private record Published(Record wanted, String registration) {}
@@ -51,7 +55,8 @@ public final class GossipServiceImporter implements ServiceImporter {
     DiscoveryOptions options;
     try {
       options = new DiscoveryOptions(configuration);
-    } catch (IllegalArgumentException refused) {
+      claim = new Claim(vertx, this, options);
+    } catch (IllegalArgumentException | IllegalStateException refused) {
       started.fail(refused);
       return;
     }
@@ -60,6 +65,8 @@ public final class GossipServiceImporter implements ServiceImporter {
     rounds = new Rounds(context, this::round);
     announcements = new Announcements(options, () -> rounds.request(), started::tryComplete);
     feed = new GroupFeed(context, GossipClient.create(vertx, options.getAddress()), announcements);
+    removeHook =
+        Contexts.onUndeploy(context, () -> Future.<Void>future(ended -> close(ended::complete)));
     feed.filled()
         .onSuccess(
             full ->
@@ -78,7 +85,14 @@ public final class GossipServiceImporter implements ServiceImporter {
     context.runOnContext(
         stopped -> {
           closed = true;
-          rounds.request().onComplete(over -> done.handle(null));
+          rounds
+              .request()
+              .onComplete(
+                  over -> {
+                    claim.release();
+                    removeHook.run();
+                    done.handle(null);
+                  });
         });
   }
 
