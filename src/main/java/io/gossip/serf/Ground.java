@@ -15,10 +15,6 @@ record Ground(LayerDoor door, SerfPayloads codec, SerfConfig config, RandomGener
     door.broadcast(lane, codec.encode(message));
   }
 
-  void send(MemberAddress to, SerfMessage message, SerfEffects out) {
-    door.send(to, codec.encode(message), out);
-  }
-
   String self() {
     return door.self();
   }

@@ -126,10 +126,6 @@ final class Holding {
     return values;
   }
 
-  int tombstones() {
-    return keys.length - values;
-  }
-
   /** Of all values and their keys. */
   int bytes() {
     return bytes;

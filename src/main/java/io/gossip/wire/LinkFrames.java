@@ -41,11 +41,6 @@ public final class LinkFrames {
     return LENGTH + message.length();
   }
 
-  /** See {@link #size(ByteSource)}. */
-  public static int size(Bytes message) {
-    return size((ByteSource) message);
-  }
-
   /**
    * Encodes the next frame.
    *

@@ -247,16 +247,6 @@ public record Addresses(String prefix) {
     return Operation.RECOVER.address(prefix);
   }
 
-  /** Request: read a snapshot of the cluster-wide maps and counters, one page at a time. */
-  public String snapshot() {
-    return Operation.SNAPSHOT.address(prefix);
-  }
-
-  /** Request: remove this node, or a stopped voter, from the Raft group. */
-  public String decommission() {
-    return Operation.DECOMMISSION.address(prefix);
-  }
-
   /** Published: conflicting maps, locks and counters were found, or some were discarded. */
   public String sharedData() {
     return prefix + ".shared-data";

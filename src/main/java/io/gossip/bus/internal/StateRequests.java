@@ -82,11 +82,6 @@ public final class StateRequests {
     return new StateGetRequest(peer(fields).orElse(""), key(fields));
   }
 
-  /** {@code {"peer"?}}: of everybody, if none is named. */
-  public static Optional<String> list(Object body) {
-    return peer(Fields.ofRequest(body, "peer"));
-  }
-
   /** {@code {"peer"?,"key"?,"prefix"?,"live"?}}: all keys of everybody, if none is named. */
   public static StateListRequest listing(Object body) {
     Fields fields = listingFields(body);

@@ -24,19 +24,6 @@ public final class OptionRule {
 
   private OptionRule() {}
 
-  /**
-   * Checks that each field of a JSON object is an option and has its type. To be called before the
-   * object is read: the generated readers pass over what they do not know, and cut numbers that are
-   * too long.
-   *
-   * @param given what somebody wrote; {@code null} stands for "not set" and passes
-   * @param options the class of the options, whose setters say what there is
-   * @throws IllegalArgumentException if a key is no option or its value of another type
-   */
-  public static void allKnown(JsonObject given, Class<?> options) {
-    checkFields(given, types(options));
-  }
-
   private static void checkFields(JsonObject given, Map<String, Type> known) {
     for (String key : given.fieldNames()) {
       Object value = given.getValue(key);
@@ -77,9 +64,10 @@ public final class OptionRule {
 
   /**
    * Prepares JSON for the generated reader of an options class. Templates quote every value, so a
-   * string is converted if its option is a number or a boolean.
+   * string is converted if its option is a number or a boolean. The reader itself would ignore
+   * unknown fields, and truncate numbers that are too large.
    *
-   * @return a copy that has passed {@link #allKnown}
+   * @return a copy with the converted values
    * @throws IllegalArgumentException if a field is unknown or its value has the wrong type
    */
   public static JsonObject typed(JsonObject given, Class<?> options) {

@@ -56,11 +56,6 @@ public final class NodeLinks implements NodeListener {
     return !left && outbound != null && address != null && outbound.send(member, address, message);
   }
 
-  /** See {@link #send(String, ByteSource)}. */
-  public boolean send(String member, Bytes message) {
-    return send(member, (ByteSource) message);
-  }
-
   /** Whether the connection to the member is known not to work at the moment. */
   public boolean failing(String member) {
     return outbound != null && outbound.failing(member);

@@ -18,7 +18,6 @@ import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -88,7 +87,8 @@ class StateRequestsTest {
         new StateSetRequest("k", Bytes.ofText("1"), 5, "c"),
         StateRequests.set(
             new JsonObject("{\"key\":\"k\",\"value\":1,\"ttlMillis\":5,\"channel\":\"c\"}")));
-    assertEquals(Optional.of("b"), StateRequests.list(new JsonObject("{\"peer\":\"b\"}")));
+    assertEquals(
+        new StateListRequest("b", ""), StateRequests.listing(new JsonObject("{\"peer\":\"b\"}")));
   }
 
   @Test

@@ -125,8 +125,4 @@ final class Consumers {
     Nodes nodes = byAddress.get(address);
     return nodes == null ? address : nodes.address;
   }
-
-  int addresses() {
-    return byAddress.size();
-  }
 }
