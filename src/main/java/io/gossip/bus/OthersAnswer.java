@@ -3,6 +3,7 @@ package io.gossip.bus;
 import io.gossip.bus.internal.Fields;
 import io.gossip.health.wording.AttemptWords;
 import io.gossip.health.wording.Story;
+import io.gossip.member.internal.SomeNames;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ public record OthersAnswer(String name, Map<String, Testimony> answers, List<Str
     List<String> told = new ArrayList<>();
     answers.forEach((from, testimony) -> told.add(sentence(from, testimony)));
     if (!silent.isEmpty()) {
-      told.add(AttemptWords.names(silent) + " did not respond.");
+      told.add(SomeNames.all(silent) + " did not respond.");
     }
     return told.isEmpty() ? List.of("There are no other members to query.") : told;
   }

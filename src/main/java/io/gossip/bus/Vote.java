@@ -1,8 +1,8 @@
 package io.gossip.bus;
 
 import io.gossip.bus.internal.Fields;
-import io.gossip.health.wording.AttemptWords;
 import io.gossip.health.wording.Story;
+import io.gossip.member.internal.SomeNames;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -80,7 +80,7 @@ public record Vote(
     return "It has been a Raft voter for maps, locks and counters since "
         + Story.moment(since)
         + " UTC"
-        + (others.isEmpty() ? "" : ", with " + AttemptWords.names(others))
+        + (others.isEmpty() ? "" : ", with " + SomeNames.all(others))
         + "; "
         + leadership(member)
         + "."
@@ -100,7 +100,7 @@ public record Vote(
 
   private String absence(String member) {
     if (2 * missing.size() >= voters.size()) {
-      return " The quorum is lost: " + AttemptWords.names(missing) + " cannot be reached.";
+      return " The quorum is lost: " + SomeNames.all(missing) + " cannot be reached.";
     }
     return missing.contains(member) ? " The other voters have a quorum without it." : "";
   }

@@ -1,5 +1,6 @@
 package io.gossip.health;
 
+import io.gossip.member.internal.SomeNames;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -48,12 +49,7 @@ public final class Sentence {
 
   Sentence members(Collection<String> members) {
     List<String> names = List.copyOf(members);
-    int last = names.size() - 1;
-    String text =
-        last < 1
-            ? String.join("", names)
-            : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
-    return with(List.of(new Part(new JsonArray(names), text)));
+    return with(List.of(new Part(new JsonArray(names), SomeNames.all(names))));
   }
 
   /** Appends text that a user has chosen. */

@@ -2,11 +2,12 @@ package io.gossip.health.wording;
 
 import io.gossip.member.Evidence.Attempt;
 import io.gossip.member.Evidence.Way;
+import io.gossip.member.internal.SomeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Attempts, names and durations as a sentence says them. */
+/** Attempts and durations as a sentence says them. */
 public final class AttemptWords {
   private AttemptWords() {}
 
@@ -28,14 +29,6 @@ public final class AttemptWords {
       }
     }
     return String.join("; ", parts);
-  }
-
-  /** {@code a}, {@code a and b}, {@code a, b and c}. */
-  public static String names(List<String> names) {
-    int last = names.size() - 1;
-    return last < 1
-        ? String.join("", names)
-        : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
   }
 
   /** {@code 0.42 ms}, {@code 480 ms}, {@code 4.2 s}. */
@@ -68,7 +61,7 @@ public final class AttemptWords {
   }
 
   private static String through(Attempt first, List<String> others, boolean also) {
-    String names = names(others);
+    String names = SomeNames.all(others);
     if (first.way() == Way.CONNECT) {
       return names + (also ? " also" : "") + " reported a refused connection";
     }

@@ -7,6 +7,7 @@ import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.internal.EventReasons;
+import io.gossip.member.internal.SomeNames;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -249,8 +250,7 @@ public final class Story {
 
   /** Who suspected it, for how long, and who agreed. */
   private String course(Accusation accusation, long end) {
-    String confirmers =
-        AttemptWords.names(accusation.confirmers().stream().map(this::called).toList());
+    String confirmers = SomeNames.all(accusation.confirmers().stream().map(this::called).toList());
     return "suspected by "
         + called(accusation.accuser())
         + " for "
