@@ -4,8 +4,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * States which run of a member has used an incarnation. A run lasts from a start of the peer to its
- * stop. The statement names its incarnation, because Serf agents and earlier releases forward new
- * incarnations without it.
+ * stop. The statement names its incarnation, because Serf agents forward new incarnations without
+ * it.
  *
  * @param id an unsigned 32-bit number that differs at each start
  */

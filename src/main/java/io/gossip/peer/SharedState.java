@@ -402,7 +402,7 @@ final class SharedState {
     return news;
   }
 
-  /** Members of earlier versions pass a change on without its signature. */
+  /** Requests a change from its owner, because it has arrived without its signature. */
   private void askOwner(long now, OfOwner change, Door out) {
     MemberRecord owner = door.member(now, change.owner());
     if (owner != null

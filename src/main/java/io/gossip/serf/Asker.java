@@ -34,9 +34,8 @@ final class Asker {
   }
 
   /**
-   * Asks.
+   * Sends a query. A timeout of 0 selects Serf's default, which grows with the cluster.
    *
-   * @param timeoutMillis 0 for Serf's default, which grows with the pool
    * @return the token under which answers come
    * @throws LimitExceeded if the query is too long to be sent
    */

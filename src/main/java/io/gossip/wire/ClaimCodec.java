@@ -35,7 +35,7 @@ final class ClaimCodec {
     ViewCodec.write(node, new VarWriter(out));
     Run run = Run.of(claim);
     if (run.known()) {
-      new VarWriter(out).number(run.id()); // earlier releases ignore what follows the node
+      new VarWriter(out).number(run.id());
     }
     return out.toArray();
   }

@@ -66,7 +66,7 @@ final class StateCodec {
     writeSignatures(delta.owners(), out);
   }
 
-  /** Behind all else, where earlier versions do not look. */
+  /** The signatures are optional, and follow all other fields. */
   private static void writeSignatures(List<OfOwner> owners, VarWriter out) {
     long signed = owners.stream().filter(change -> !change.signature().missing()).count();
     if (signed == 0) {

@@ -34,8 +34,8 @@ final class ClusterRequests extends MessageRequests {
 
   private final Set<String> announcers = new HashSet<>();
 
-  /** Vert.x nodes that understand status requests. Those of feature level 0 do not. */
-  private final Set<String> capable = new TreeSet<>();
+  /** The members that have described themselves as nodes. */
+  private final Set<String> nodes = new TreeSet<>();
 
   private volatile @Nullable Function<String, Future<JsonObject>> handler;
 
@@ -77,7 +77,7 @@ final class ClusterRequests extends MessageRequests {
   /** Prefers nodes that have led the Raft group: they are known to have MicroRaft. */
   private Future<JsonObject> fromAnyNode(String filter) {
     List<String> candidates =
-        capable.stream()
+        nodes.stream()
             .filter(node::present)
             .sorted(Comparator.comparing(name -> !announcers.contains(name)))
             .limit(NODES_TO_TRY)
@@ -135,7 +135,7 @@ final class ClusterRequests extends MessageRequests {
   }
 
   private boolean canAsk(String member) {
-    return !member.equals(node.name()) && node.present(member) && capable.contains(member);
+    return !member.equals(node.name()) && node.present(member) && nodes.contains(member);
   }
 
   private Future<JsonObject> ask(String member, String filter, boolean forward) {
@@ -158,7 +158,7 @@ final class ClusterRequests extends MessageRequests {
   @Override
   public void stateChanged(StateEntry entry) {
     switch (entry.key()) {
-      case VertxNode.KEY -> include(capable, entry.peer(), !entry.gone());
+      case VertxNode.KEY -> include(nodes, entry.peer(), !entry.gone());
       case VertxNode.VOTERS_KEY -> include(announcers, entry.peer(), !entry.gone());
       default -> {}
     }

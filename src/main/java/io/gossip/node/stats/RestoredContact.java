@@ -21,8 +21,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RestoredContact {
   /**
-   * A refutation adds one to the incarnation, and one may be missed. A larger step reveals the
-   * restart of an earlier release, which announces no run.
+   * A refutation adds one to the incarnation, and one may be missed. A larger step reveals a
+   * restart whose run is unknown, as when a Serf agent has forwarded it.
    */
   private static final long MAX_REFUTATION_STEP = 2;
 

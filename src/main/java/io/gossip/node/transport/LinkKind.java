@@ -27,7 +27,7 @@ enum LinkKind {
   /** Datagrams, in one direction. Behind a sidecar, all of them come from one host. */
   PACKETS("packets.links", 1_024, 1_024, 32 << 20);
 
-  /** Precedes the hello, so that an older peer does not take it for that of a request link. */
+  /** Precedes the hello, and tells it from that of a request link. */
   private static final byte PACKETS_MARK = 'p';
 
   private final String counters;

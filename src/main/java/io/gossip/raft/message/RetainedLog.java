@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Bounds the applied part of the log by bytes.
  *
  * <p>MicroRaft keeps a fixed number of entries behind a snapshot, whatever their size. Its entries
- * therefore hold a {@link Payload}, which is emptied once a snapshot covers it. {@link Followers}
+ * therefore hold a {@link Payload}, which is emptied once a snapshot covers it. {@code Followers}
  * offers the snapshot to a replica that needs such an entry.
  */
 public final class RetainedLog {

@@ -42,7 +42,7 @@ public interface Disk {
    * Applies the changes in one transaction and flushes it, without blocking the caller. Only one
    * write may be in progress. After an error, the next call repeats the same changes.
    *
-   * @param done called later on the {@link Host}'s thread, with an error message or {@code null}
+   * @param done called later on the {@code Host}'s thread, with an error message or {@code null}
    */
   void write(List<Change> changes, Consumer<@Nullable String> done);
 
