@@ -151,12 +151,6 @@ class OverloadTest {
     assertEquals(term, nodes.get(0).consensus.status().group().term());
   }
 
-  @Test
-  void olderCallersGetTheWholeListing() {
-    Node node = cluster.settled(1, 1_000).get(0);
-    assertEquals(2_000, cluster.ask(node, onKey(Kind.ENTRIES, "")).all().size());
-  }
-
   @ParameterizedTest
   @CsvSource({"0,1001,maxValueBytes", "10,1,maxQueuedCalls", "5,1000,maxQueuedBytes"})
   void localLimitsRefuseAtOnce(int accepted, int bytes, String option) {

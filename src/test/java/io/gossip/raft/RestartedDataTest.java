@@ -5,6 +5,7 @@ import static io.gossip.raft.SimulatedCluster.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.raft.SimulatedNodes.Node;
+import io.gossip.raft.data.AllEntries;
 import io.gossip.raft.data.Backup;
 import io.gossip.raft.data.DataStateMachine;
 import io.gossip.raft.message.RaftCodec;
@@ -196,8 +197,9 @@ class RestartedDataTest {
     assertThat(entries(returned)).isGreaterThan(ENTRIES + 2);
     cluster.awaitReady(List.of(returned));
     network.run(1_000);
-    assertThat(state(returned).look(onKey(Kind.ENTRIES, "")))
-        .isEqualTo(state(rolledBack.get(0)).look(onKey(Kind.ENTRIES, "")));
+    assertThat(AllEntries.of(state(returned), "m"))
+        .isNotEmpty()
+        .isEqualTo(AllEntries.of(state(rolledBack.get(0)), "m"));
   }
 
   @Test

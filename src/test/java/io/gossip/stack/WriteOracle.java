@@ -5,6 +5,7 @@ import io.gossip.health.Severity;
 import io.gossip.member.Bytes;
 import io.gossip.raft.Consensus;
 import io.gossip.raft.SimulatedDisk;
+import io.gossip.raft.data.AllEntries;
 import io.gossip.raft.data.Backup;
 import io.gossip.raft.data.DataCopy;
 import io.gossip.raft.model.Operation;
@@ -65,10 +66,7 @@ final class WriteOracle {
     for (SimulatedDisk aside : process.node.disk.replaced) {
       StoredReplica replica = Storage.read(aside).contents().takeReplica();
       DataCopy copy = replica == null ? null : replica.finish(process.node.raft);
-      List<Bytes> entries =
-          copy == null
-              ? List.of()
-              : copy.state().look(Operation.of(Operation.Kind.ENTRIES, Writers.MAP)).all();
+      List<Bytes> entries = copy == null ? List.of() : AllEntries.of(copy.state(), Writers.MAP);
       for (int i = 0; i < entries.size(); i += 2) {
         keys.add(Values.decode(entries.get(i)));
       }

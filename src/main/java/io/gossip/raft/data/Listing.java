@@ -36,7 +36,7 @@ public final class Listing {
         (after == null ? map : map.tailMap(after, false)).values().iterator();
     List<Bytes> page = new ArrayList<>();
     long bytes = 0;
-    while (rest.hasNext() && (bytes < PAGE_BYTES || request.paging() == Paging.NONE)) {
+    while (rest.hasNext() && bytes < PAGE_BYTES) {
       MapStore.Entry entry = rest.next();
       Bytes value = request.paging() == Paging.KEYS ? Bytes.EMPTY : entry.value();
       page.add(entry.key());

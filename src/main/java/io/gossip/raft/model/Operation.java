@@ -103,8 +103,6 @@ public final class Operation {
 
   /** What the pages of an {@code ENTRIES} request contain. */
   public enum Paging {
-    /** The whole map in one page, for nodes that cannot ask for more. */
-    NONE(0),
     ENTRIES(1),
     KEYS(2);
 
@@ -255,9 +253,6 @@ public final class Operation {
 
   public Paging paging() {
     require(kind == Kind.ENTRIES, "paging");
-    if (first == Paging.NONE.code) {
-      return Paging.NONE;
-    }
     return first == Paging.KEYS.code ? Paging.KEYS : Paging.ENTRIES;
   }
 

@@ -303,7 +303,6 @@ class DataStateMachineTest {
     assertThat(last.all()).containsExactly(Bytes.ofText("c"), get("c"));
     assertThat(Listing.next(request, last)).isNull();
     assertThat(state.look(Listing.first("name", false)).size()).as("keys only").isEqualTo(3);
-    assertThat(state.look(on(Kind.ENTRIES, "")).all()).as("an older caller").hasSize(6);
   }
 
   @Test
