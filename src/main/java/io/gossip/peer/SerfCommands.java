@@ -41,16 +41,12 @@ public final class SerfCommands {
   }
 
   /**
-   * Tells everybody something, ourselves included.
+   * Sends a user event to all members, including this one.
    *
+   * @param heard receives the event when the call succeeds
    * @throws io.gossip.member.internal.LimitExceeded if name and payload exceed the limit of user
    *     events
    */
-  public void event(long now, String name, Bytes payload, boolean coalesce, PeerEffects out) {
-    event(now, name, payload, coalesce, heard -> {}, out);
-  }
-
-  /** The same, and passes the event to {@code heard} when the call succeeds. */
   public void event(
       long now,
       String name,

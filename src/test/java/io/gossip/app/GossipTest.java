@@ -90,7 +90,7 @@ class GossipTest {
     assertThat(statesAtStop).hasSize(4).containsOnly(MemberState.ALIVE);
     vertx = Vertx.vertx();
     start().await();
-    assertThat(PeerReads.of(vertx).film(FilmRequest.ALL).await().events())
+    assertThat(PeerReads.of(vertx).film(new FilmRequest(0, Long.MAX_VALUE)).await().events())
         .anyMatch(event -> event.member().state() == MemberState.LEFT);
   }
 

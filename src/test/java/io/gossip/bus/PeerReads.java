@@ -7,7 +7,9 @@ import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.WatchesAnswer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 
 /** The requests of the event bus contract for which the client has no method. */
 public record PeerReads(LocalBus bus, Addresses addresses) {
@@ -29,6 +31,20 @@ public record PeerReads(LocalBus bus, Addresses addresses) {
 
   public Future<WatchesAnswer> watches(String member) {
     return bus.request(addresses.watches(), JsonObject.of("name", member))
-        .map(WatchesAnswer::ofJson);
+        .map(PeerReads::watchesOf);
+  }
+
+  /** Decodes the output of {@link WatchesAnswer#toJson}. */
+  public static WatchesAnswer watchesOf(JsonObject json) {
+    return new WatchesAnswer(
+        json.getString("name"),
+        json.getInteger("watchers"),
+        texts(json.getJsonArray("watches")),
+        texts(json.getJsonArray("watchedBy")),
+        texts(json.getJsonArray("open")));
+  }
+
+  private static List<String> texts(JsonArray array) {
+    return array.stream().map(String.class::cast).toList();
   }
 }

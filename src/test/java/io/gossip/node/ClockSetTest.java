@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
+import io.gossip.bus.internal.StateSetRequest;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
@@ -71,7 +72,9 @@ class ClockSetTest {
     for (Member member : late.members().await(10, TimeUnit.SECONDS).members()) {
       assertTrue(Math.abs(System.currentTimeMillis() - member.since()) < 90_000, member.toString());
     }
-    late.state().set("k", Bytes.ofText("1"), 600_000, "").await(10, TimeUnit.SECONDS);
+    late.state()
+        .set(new StateSetRequest("k", Bytes.ofText("1"), 600_000, ""))
+        .await(10, TimeUnit.SECONDS);
     StateEntry entry = late.state().get("", "k").await(10, TimeUnit.SECONDS).orElseThrow();
     assertTrue(Math.abs(System.currentTimeMillis() - entry.since()) < 60_000, entry.toString());
     assertEquals(entry.since() + 600_000, entry.expiresAt().orElseThrow());

@@ -81,6 +81,6 @@ class WatchTiesTest {
             .toCompletableFuture()
             .get(10, TimeUnit.SECONDS);
     Schemas.assertValid("watches-answer", answer);
-    return WatchesAnswer.ofJson(answer);
+    return PeerReads.watchesOf(answer);
   }
 }

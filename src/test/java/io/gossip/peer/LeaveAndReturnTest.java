@@ -14,6 +14,7 @@ import io.gossip.message.GossipMessage;
 import io.gossip.message.Origin;
 import io.gossip.message.PushPull;
 import io.gossip.message.UserMessage;
+import io.gossip.message.serf.EventId;
 import io.gossip.message.serf.JoinIntent;
 import io.gossip.message.serf.LeaveIntent;
 import io.gossip.message.serf.SerfMessage;
@@ -125,7 +126,7 @@ class LeaveAndReturnTest {
     peer.leave(now, out);
     peer.rejoin(now, out);
     now += 1_000;
-    Event event = new Event("deploy", Bytes.ofText("v2"), 500);
+    Event event = new Event("deploy", Bytes.ofText("v2"), 500, EventId.NONE);
     intent(
         new SerfPushPull(
             1, List.of(), List.of(), 6, 1, 512, List.of(new Slot(5, 5, List.of(event)))));

@@ -59,7 +59,9 @@ class OldEventsTest {
     Slot[] ring = new Slot[512];
     long clock = 0;
     for (long time : times) {
-      Event event = new Event("deploy", Bytes.ofText("at " + time), SerfPushPull.Event.UNKNOWN_AGE);
+      Event event =
+          new Event(
+              "deploy", Bytes.ofText("at " + time), SerfPushPull.Event.UNKNOWN_AGE, EventId.NONE);
       ring[(int) (time % 512)] = new Slot((int) (time % 512), time, List.of(event));
       clock = Math.max(clock, time + 1);
     }
@@ -101,12 +103,16 @@ class OldEventsTest {
   @Test
   void oldEventsStayOldWhenTheClockIsSetForward() {
     Peer peer = joined(false);
-    tell(peer, 2_000, new Event("deploy", Bytes.ofText("yesterday"), DAY), 515);
+    tell(peer, 2_000, new Event("deploy", Bytes.ofText("yesterday"), DAY, EventId.NONE), 515);
     long later = 10_000 + 7 * DAY;
     peer.clockSet(later, 7 * DAY, out);
-    tell(peer, later, new Event("deploy", Bytes.ofText("yesterday"), DAY + 8_000), 515);
+    tell(
+        peer,
+        later,
+        new Event("deploy", Bytes.ofText("yesterday"), DAY + 8_000, EventId.NONE),
+        515);
     assertEquals(List.of(), heard);
-    tell(peer, later + 1_000, new Event("deploy", Bytes.ofText("since"), 5_000), 516);
+    tell(peer, later + 1_000, new Event("deploy", Bytes.ofText("since"), 5_000, EventId.NONE), 516);
     assertEquals(List.of("since"), heard);
   }
 
@@ -114,7 +120,7 @@ class OldEventsTest {
   @Test
   void settingTheClockForwardDoesNotAgeAnEvent() {
     Peer peer = joined(false);
-    peer.serf().event(1_000, "deploy", Bytes.ofText("mine"), false, out);
+    peer.serf().event(1_000, "deploy", Bytes.ofText("mine"), false, _ -> {}, out);
     peer.clockSet(3_000 + DAY, DAY, out);
     answers.clear();
     tell(peer, 3_000 + DAY, 514);

@@ -48,12 +48,12 @@ class BoundsTest {
     receive(codec.encode(new UserEvent(Long.MAX_VALUE, "late", Bytes.EMPTY, false)));
     receive(codec.encode(new UserEvent(-1, "later", Bytes.EMPTY, false)));
     assertEquals(List.of(), peer.heard());
-    peer.peer().serf().event(sim.now(), "mine", Bytes.EMPTY, false, peer.world());
+    peer.peer().serf().event(sim.now(), "mine", Bytes.EMPTY, false, _ -> {}, peer.world());
     assertEquals(1, peer.heard().size());
   }
 
   private void tell(SimPeer from, String name) {
-    from.peer().serf().event(sim.now(), name, Bytes.EMPTY, false, from.world());
+    from.peer().serf().event(sim.now(), name, Bytes.EMPTY, false, _ -> {}, from.world());
     sim.runFor(2_000);
   }
 
@@ -114,7 +114,8 @@ class BoundsTest {
             () ->
                 peer.peer()
                     .serf()
-                    .event(sim.now(), "n", Bytes.wrap(new byte[1_024]), false, peer.world()));
+                    .event(
+                        sim.now(), "n", Bytes.wrap(new byte[1_024]), false, _ -> {}, peer.world()));
     assertEquals(1_025, refusal.size());
     assertEquals(1_024, refusal.limit());
   }

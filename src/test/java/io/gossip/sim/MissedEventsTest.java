@@ -26,7 +26,10 @@ class MissedEventsTest {
     for (int i = 0; i < events; i++) {
       Bytes payload = Bytes.ofText("" + i);
       from.input(
-          () -> from.peer().serf().event(sim.now(), "burst", payload, false, from.effects()));
+          () ->
+              from.peer()
+                  .serf()
+                  .event(sim.now(), "burst", payload, false, _ -> {}, from.effects()));
       sim.runFor(1);
     }
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.member.Bytes;
 import io.gossip.message.PushPull;
+import io.gossip.message.serf.EventId;
 import io.gossip.message.serf.SerfPushPull;
 import io.gossip.message.serf.SerfPushPull.Event;
 import io.gossip.message.serf.SerfPushPull.Slot;
@@ -25,7 +26,7 @@ class OvertakenEventsTest {
   private void exchange(long from, long to) {
     List<Slot> slots = new ArrayList<>();
     for (long time = from; time < to; time++) {
-      Event event = new Event("event", Bytes.ofText("" + time), Event.UNKNOWN_AGE);
+      Event event = new Event("event", Bytes.ofText("" + time), Event.UNKNOWN_AGE, EventId.NONE);
       slots.add(new Slot((int) time, time, List.of(event)));
     }
     SerfPushPull state = new SerfPushPull(1, List.of(), List.of(), to, 1, 512, slots);

@@ -63,7 +63,8 @@ public final class RumourSpread {
     if (sending) {
       Bytes payload = Bytes.wrap(new byte[PAYLOAD_BYTES]);
       sender.input(
-          () -> sender.peer().serf().event(sim.now(), "e", payload, false, sender.world()));
+          () ->
+              sender.peer().serf().event(sim.now(), "e", payload, false, _ -> {}, sender.world()));
     }
     long half = -1;
     long all = -1;

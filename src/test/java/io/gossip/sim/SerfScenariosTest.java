@@ -48,7 +48,7 @@ class SerfScenariosTest {
         () ->
             peer.peer()
                 .serf()
-                .event(sim.now(), name, Bytes.ofText(payload), false, peer.effects()));
+                .event(sim.now(), name, Bytes.ofText(payload), false, _ -> {}, peer.effects()));
   }
 
   private static long ask(Simulation sim, String from, List<QueryFilter> filters) {

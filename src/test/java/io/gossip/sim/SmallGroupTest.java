@@ -16,7 +16,7 @@ class SmallGroupTest {
       sim.runUntilAgreed(10_000);
       SimPeer from = sim.peer("peer-" + seed % 6);
       for (int i = 0; i < 5; i++) {
-        from.peer().serf().event(sim.now(), "e" + i, Bytes.EMPTY, false, from.world());
+        from.peer().serf().event(sim.now(), "e" + i, Bytes.EMPTY, false, _ -> {}, from.world());
         // Well before the next exchange of full state could make up for a miss.
         sim.runFor(1_000);
         int sent = i + 1;

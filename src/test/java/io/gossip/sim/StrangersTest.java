@@ -106,7 +106,10 @@ class StrangersTest {
   private static void event(Simulation sim, String by) {
     SimPeer peer = sim.peer(by);
     peer.input(
-        () -> peer.peer().serf().event(sim.now(), "e", Bytes.ofText(by), false, peer.world()));
+        () ->
+            peer.peer()
+                .serf()
+                .event(sim.now(), "e", Bytes.ofText(by), false, _ -> {}, peer.world()));
   }
 
   /** Half of the claims of ours came by way of a stranger, without the key. */

@@ -18,7 +18,11 @@ class ViewsDuringEventsTest {
     for (int i = 0; i < 3_000; i++) {
       Bytes payload = Bytes.ofText("" + i);
       sender.input(
-          () -> sender.peer().serf().event(sim.now(), "change", payload, false, sender.effects()));
+          () ->
+              sender
+                  .peer()
+                  .serf()
+                  .event(sim.now(), "change", payload, false, _ -> {}, sender.effects()));
       sim.runFor(3);
       for (SimPeer peer : sim.peers()) {
         assertThat(peer.peer().differing()).as("%s, seed %d", peer.name(), seed).isEmpty();

@@ -13,6 +13,7 @@ import io.gossip.assembly.Monitoring.Scope;
 import io.gossip.bus.internal.Addresses;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.Operation;
+import io.gossip.bus.internal.StateSetRequest;
 import io.gossip.harness.Poll;
 import io.gossip.health.HealthSchedule;
 import io.gossip.health.history.HistoryNote;
@@ -161,7 +162,10 @@ class CalmMemberTest {
         new Fault(
             "steady",
             "drift",
-            () -> LoopbackPeers.nodeOf(other).state().set("gossip.config", settings, 0, "")));
+            () ->
+                LoopbackPeers.nodeOf(other)
+                    .state()
+                    .set(new StateSetRequest("gossip.config", settings, 0, ""))));
   }
 
   private void foreignTraffic() throws Exception {

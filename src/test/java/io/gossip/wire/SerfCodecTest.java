@@ -16,6 +16,7 @@ import io.gossip.message.PushPull;
 import io.gossip.message.Signature;
 import io.gossip.message.UserMessage;
 import io.gossip.message.serf.Coordinate;
+import io.gossip.message.serf.EventId;
 import io.gossip.message.serf.KeyRequest;
 import io.gossip.message.serf.KeyResponse;
 import io.gossip.message.serf.Query;
@@ -231,12 +232,14 @@ class SerfCodecTest {
     StatusTime time = new StatusTime("a", 2);
     StatusTime far = new StatusTime("b".repeat(WireLimits.NAME + 1), 2);
     SerfPushPull.Event good =
-        new SerfPushPull.Event("good", Bytes.ofText("x"), SerfPushPull.Event.UNKNOWN_AGE);
+        new SerfPushPull.Event(
+            "good", Bytes.ofText("x"), SerfPushPull.Event.UNKNOWN_AGE, EventId.NONE);
     SerfPushPull.Event bad =
         new SerfPushPull.Event(
             "e".repeat(WireLimits.SERF_TEXT + 1),
             Bytes.ofText("x"),
-            SerfPushPull.Event.UNKNOWN_AGE);
+            SerfPushPull.Event.UNKNOWN_AGE,
+            EventId.NONE);
     SerfPushPull.Slot slot = new SerfPushPull.Slot(1, 7, List.of(bad, good));
     List<StatusTime> times = List.of(far, time);
     SerfPushPull state =
@@ -250,9 +253,11 @@ class SerfCodecTest {
 
   @Test
   void anEventWhoseNameIsNoTextIsLeftOutAlone() throws DecodeException {
-    SerfPushPull.Event good = new SerfPushPull.Event("good", Bytes.ofText("x"), 1_234);
+    SerfPushPull.Event good =
+        new SerfPushPull.Event("good", Bytes.ofText("x"), 1_234, EventId.NONE);
     SerfPushPull.Event bad =
-        new SerfPushPull.Event("caf?", Bytes.ofText("x"), SerfPushPull.Event.UNKNOWN_AGE);
+        new SerfPushPull.Event(
+            "caf?", Bytes.ofText("x"), SerfPushPull.Event.UNKNOWN_AGE, EventId.NONE);
     SerfPushPull.Slot slot = new SerfPushPull.Slot(1, 7, List.of(bad, good));
     StatusTime time = new StatusTime("a", 2);
     SerfPushPull state = new SerfPushPull(3, List.of(time), List.of(), 8, 1, 2, List.of(slot));

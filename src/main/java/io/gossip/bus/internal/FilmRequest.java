@@ -9,9 +9,6 @@ import io.vertx.core.json.JsonObject;
  * @param until the end time in epoch milliseconds, not before {@code from}
  */
 public record FilmRequest(long from, long until) {
-  /** The entire retained history. */
-  public static final FilmRequest ALL = new FilmRequest(0, Long.MAX_VALUE);
-
   public JsonObject toJson() {
     JsonObject json = new JsonObject();
     if (from > 0) {

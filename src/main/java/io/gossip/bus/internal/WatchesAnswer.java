@@ -27,18 +27,4 @@ public record WatchesAnswer(
         .put("watchedBy", new JsonArray(watchedBy))
         .put("open", new JsonArray(open));
   }
-
-  /** Decodes the output of {@link #toJson()}. */
-  public static WatchesAnswer ofJson(JsonObject json) {
-    return new WatchesAnswer(
-        json.getString("name"),
-        json.getInteger("watchers"),
-        texts(json.getJsonArray("watches")),
-        texts(json.getJsonArray("watchedBy")),
-        texts(json.getJsonArray("open")));
-  }
-
-  private static List<String> texts(JsonArray array) {
-    return array.stream().map(String.class::cast).toList();
-  }
 }

@@ -68,11 +68,6 @@ public record SerfPushPull(
    */
   public record Event(String name, Bytes payload, long ageMillis, EventId id) {
     public static final long UNKNOWN_AGE = -1;
-
-    /** An event without an ID. */
-    public Event(String name, Bytes payload, long ageMillis) {
-      this(name, payload, ageMillis, EventId.NONE);
-    }
   }
 
   @Override

@@ -74,14 +74,6 @@ public final class NodeCommands {
    *
    * @param each receives each response as it arrives, on the node's context or its {@link
    *     GossipNode#callbackExecutor}
-   */
-  public Future<QueryAnswers> ask(QueryRequest request, Consumer<QueryAnswers.Response> each) {
-    return ask(request, each, heard -> {});
-  }
-
-  /**
-   * Sends a query and also reports acknowledgements as they arrive.
-   *
    * @param eachAck receives the name of each member that acknowledges the query
    */
   public Future<QueryAnswers> ask(

@@ -24,20 +24,8 @@ public final class NodeState {
     this.node = node;
   }
 
-  /**
-   * Sets a key of this node and broadcasts the change.
-   *
-   * @param value UTF-8 encoded JSON
-   * @param ttlMillis the time to live; 0 for no expiry
-   * @param channel the channel whose members can see the entry; empty for all members
-   */
-  public Future<StateEntry> set(String key, Bytes value, long ttlMillis, String channel) {
-    return write(
-        running ->
-            state(running).set(running.now(), key, value, ttlMillis, channel, running.effects()));
-  }
-
-  Future<StateEntry> set(StateSetRequest request) {
+  /** Sets a key of this node and broadcasts the change. */
+  public Future<StateEntry> set(StateSetRequest request) {
     return write(running -> running.set(request));
   }
 

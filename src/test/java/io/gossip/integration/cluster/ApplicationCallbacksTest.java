@@ -220,7 +220,7 @@ class ApplicationCallbacksTest {
     }
     observe("request", () -> bus.request(addresses.stats(), new JsonObject()));
 
-    within(30, Managers.nodeOf(manager).commands().ask(QUERY, any -> {}));
+    within(30, Managers.nodeOf(manager).commands().ask(QUERY, any -> {}, _ -> {}));
 
     assertNoneRanOn(peerThread(), "reply", addresses.events(), addresses.queries("q"));
   }

@@ -12,6 +12,7 @@ import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.app.Gossip;
 import io.gossip.assembly.LocalMember;
+import io.gossip.bus.internal.StateSetRequest;
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.client.Leadership;
 import io.gossip.client.Mandate;
@@ -133,7 +134,7 @@ class MemberDataLifeTest {
     }
     POLL.untilEqual("announcements of the previous runs", 0L, () -> announcements(state));
     if (outdated) {
-      await(state.set(VertxNode.VOTERS_KEY, announcement, 0, ""));
+      await(state.set(new StateSetRequest(VertxNode.VOTERS_KEY, announcement, 0, "")));
     }
 
     for (int i = 2; i >= 0; i--) {

@@ -11,6 +11,7 @@ import io.gossip.bus.EventHeard;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
+import io.gossip.bus.internal.StateSetRequest;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
@@ -85,7 +86,7 @@ class EmbeddedNodeTest {
   @Test
   void confirmedTagsAndStateHaveReachedAllMembers() throws Exception {
     assertEquals(Map.of("role", "web"), await(b.setTags(Map.of("role", "web"))));
-    await(b.state().set("load", TEXT, 0, ""));
+    await(b.state().set(new StateSetRequest("load", TEXT, 0, "")));
     assertEquals(List.of(), await(b.everywhere(20_000)));
     Member seen = LoopbackPeers.find(await(a.members()).members(), "b");
     assertEquals(Map.of("role", "web"), seen.tags());
@@ -111,7 +112,7 @@ class EmbeddedNodeTest {
         Waiting.until( // on a busy machine an answer may come too late
             vertx,
             20,
-            () -> b.commands().ask(question, response -> each.add(response.from())),
+            () -> b.commands().ask(question, response -> each.add(response.from()), _ -> {}),
             all -> !all.responses().isEmpty() && !all.acks().isEmpty());
     assertEquals(List.of("a"), answers.acks());
     assertEquals(new QueryAnswers.Response("a", Bytes.ofText("high")), answers.responses().get(0));
@@ -136,7 +137,7 @@ class EmbeddedNodeTest {
             () -> b.join(new HostAndPort("127.0.0.1", a.actualPort())),
             () -> b.whyOthers("a"),
             () -> b.away(1_000),
-            () -> b.state().set("k", TEXT, 0, ""),
+            () -> b.state().set(new StateSetRequest("k", TEXT, 0, "")),
             () -> b.state().setAll(Map.of("k", TEXT)),
             () -> b.state().delete("k"),
             () -> b.commands().message(TEXT, "a"),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gossip.bus.internal.StateSetRequest;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
@@ -184,7 +185,7 @@ class GossipNodeTest {
                 })
             .listen(heard("third", third));
     await(node.start());
-    await(node.state().set("k", Bytes.ofText("1"), 0, ""));
+    await(node.state().set(new StateSetRequest("k", Bytes.ofText("1"), 0, "")));
     await(node.setTags(Map.of("k", "v")));
     assertEquals(List.of("first JOIN", "first k", "first UPDATE"), first);
     assertEquals(List.of("third JOIN", "third k", "third UPDATE"), third);

@@ -47,7 +47,7 @@ class NodeCommandsTest {
                 });
     await(node.start());
     NodeCommands commands = node.commands();
-    Future<QueryAnswers> answers = commands.ask(QUERY, response -> {});
+    Future<QueryAnswers> answers = commands.ask(QUERY, response -> {}, _ -> {});
     IncomingQuery query = await(asked.future());
     switch (first) {
       case "decline" -> await(commands.decline(query.token()));
@@ -74,9 +74,9 @@ class NodeCommandsTest {
     NodeCommands commands = manual.start("b").commands();
     QueryRequest request = QueryRequest.of("load", Bytes.wrap(new byte[800]));
     for (int i = 0; i < 4_500; i++) {
-      commands.ask(request, response -> {});
+      commands.ask(request, response -> {}, _ -> {});
     }
-    Future<?> refused = commands.ask(request, response -> {});
+    Future<?> refused = commands.ask(request, response -> {}, _ -> {});
     manual.advance(0);
     assertThat(refused.cause()).hasMessage("the queue of queries is full; send them more slowly");
   }

@@ -44,7 +44,7 @@ class NodeShutdownTest {
     await(node.setTags(Map.of("role", "web")));
     Future<?> confirmed = node.everywhere(60_000);
     Future<QueryAnswers> query =
-        node.commands().ask(QueryRequest.of("load", Bytes.EMPTY), response -> {});
+        node.commands().ask(QueryRequest.of("load", Bytes.EMPTY), response -> {}, _ -> {});
     node.calls().serve("slow", (from, body, timeout) -> Promise.<Bytes>promise().future());
     Future<?> call = node.calls().call("a", "slow", Bytes.EMPTY, 60_000);
     Future<?> left = node.leaveGroup();

@@ -4,6 +4,7 @@ import static io.gossip.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.bus.internal.StateSetRequest;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
 import io.gossip.message.Dead;
@@ -38,8 +39,8 @@ class OwnViewTest {
   void aViewThatDoesNotFitIsCounted() throws Exception {
     manual.options.setStateViewIntervalMillis(100L);
     NodeState state = manual.start().state();
-    await(state.set("mine", Bytes.wrap(new byte[65_530]), 0, ""));
-    await(state.set("singleton.x", Bytes.wrap(new byte[65_520]), 0, ""));
+    await(state.set(new StateSetRequest("mine", Bytes.wrap(new byte[65_530]), 0, "")));
+    await(state.set(new StateSetRequest("singleton.x", Bytes.wrap(new byte[65_520]), 0, "")));
     manual.join("b");
     manual.advance(2_000);
     assertEquals(1, manual.counter("refused.view-key"));

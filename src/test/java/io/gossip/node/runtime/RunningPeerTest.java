@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.bus.internal.StateSetRequest;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.StateEntry;
@@ -52,7 +53,7 @@ class RunningPeerTest {
     assertThat(await(node.state().list()).entries())
         .extracting(StateEntry::key)
         .containsExactly("kept");
-    await(node.state().set("lease", TRANSIENT, 0, ""));
+    await(node.state().set(new StateSetRequest("lease", TRANSIENT, 0, "")));
     manual.leaveGroup();
     assertThat(await(node.state().list()).entries())
         .extracting(StateEntry::key)

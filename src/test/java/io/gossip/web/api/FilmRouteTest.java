@@ -126,7 +126,7 @@ class FilmRouteTest {
     assertEquals(
         3,
         PeerReads.of(vertx, "film")
-            .film(FilmRequest.ALL)
+            .film(new FilmRequest(0, Long.MAX_VALUE))
             .await(10, TimeUnit.SECONDS)
             .events()
             .size());
