@@ -21,7 +21,7 @@ class StyleSheetTest {
   /** The allowed values: steps of the scale, sizes relative to the text or viewport, and zero. */
   private static final Pattern ALLOWED =
       Pattern.compile(
-          "(?:(?:var\\(--(?:small|body|large|title|display|near|wide|round)\\)|0|50%) ?)+"
+          "(?:(?:var\\(--(?:small|body|large|display|near|wide|round)\\)|0|50%) ?)+"
               + "|inherit|100%|[.\\d]+em|max\\(1rem, [.\\d]+vmin\\)|[.\\d]+vmin");
 
   @Test
