@@ -183,7 +183,7 @@ public final class AliveRule {
         && core.moves().outdated(entry.name(), claim.address(), claim.incarnation())) {
       out.refused(Refusal.STALE, from);
     } else if (moved && !takeover) {
-      conflict(now, claim, entry, from, out);
+      conflict(claim, entry, from, out);
     } else if (core.self().is(claim.node())) {
       aboutUs(now, claim, entry, from, out);
     } else if (claim.incarnation() > entry.incarnation() || takeover) {
@@ -202,7 +202,7 @@ public final class AliveRule {
     return entry.is(LEFT) || (entry.is(DEAD) && reclaim > 0 && now - entry.since() > reclaim);
   }
 
-  private void conflict(long now, Alive claim, Entry entry, MemberAddress from, Effects out) {
+  private void conflict(Alive claim, Entry entry, MemberAddress from, Effects out) {
     out.refused(Refusal.CONFLICT, from);
     if (core.self().is(claim.node())) {
       core.self().contested(true);
