@@ -44,9 +44,8 @@ public record Marker(
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the member has an instance that it intends to keep. */
-    public boolean active() {
-      return this == STARTING || this == RUNNING;
+    boolean hasInstance() {
+      return this == STARTING || this == RUNNING || this == STOPPING;
     }
 
     /** Whether other members must wait. */

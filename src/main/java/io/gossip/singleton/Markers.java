@@ -131,11 +131,12 @@ final class Markers {
 
   /**
    * Whether another member's instance prevails over this member's: one with a higher term, or a
-   * lower name.
+   * lower name. One that is stopping counts too, because it still answers its requests.
    */
   boolean superseded(long term) {
     return live.entrySet().stream()
-        .filter(each -> !each.getKey().equals(entries.self()) && each.getValue().phase().active())
+        .filter(
+            each -> !each.getKey().equals(entries.self()) && each.getValue().phase().hasInstance())
         .anyMatch(
             each ->
                 each.getValue().term() > term

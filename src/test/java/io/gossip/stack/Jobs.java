@@ -33,6 +33,9 @@ final class Jobs {
   /** Since when the members of two instances have been connected and have listed each other. */
   private final Map<Set<AppProcess>, Long> metAt = new HashMap<>();
 
+  /** Whether every stop finds a slow request in progress, instead of one in ten. */
+  boolean slowHandlers;
+
   Jobs(Cluster cluster) {
     this.cluster = cluster;
     cluster.every(CHECK_MILLIS, this::checkOverlap);

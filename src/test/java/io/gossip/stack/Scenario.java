@@ -374,6 +374,18 @@ enum Scenario {
           cluster.time.run(millis + 20_000);
         }
       }),
+  STOPPING_SINGLETON_MEETS_A_SECOND_ONE(
+      Rule.ONE_INSTANCE,
+      Setup.of(Backend.NONE, 5),
+      (accidents, cluster) -> {
+        accidents.cut(List.of(cluster.jobs.running().get(0).machine), 25_000);
+        cluster.time.run(24_900);
+        Machine successor = cluster.jobs.running().get(1).machine;
+        cluster.jobs.slowHandlers = true;
+        cluster.close(successor);
+        cluster.jobs.slowHandlers = false;
+        cluster.start(successor);
+      }),
   EACH_NODE_RETURNS_FROM_A_CUT(
       Rule.NO_FALSE_FINDING,
       Setup.ofDefaults(Backend.MEMORY, 3, false),
