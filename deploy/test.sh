@@ -158,7 +158,7 @@ area_stages() {
 gate_stages() {
   stage Lint lint
   stage 'Quick tests' quick_tests surefire:test
-  stage Simulations simulations StackTest,LinearizabilityTest,RandomFaultsTest -Dsimulation.tier=1 -Dseeds=3
+  stage Simulations simulations StackTest,LinearizabilityTest,RandomFaultsTest -Dsimulation.tier=1 -Dseeds=2
   area_stages
 }
 

@@ -70,7 +70,7 @@ class TestScriptTest {
             call -> assertThat(call).endsWith("--version"),
             call -> assertThat(call).contains("package -DskipTests -Dmaven.test.skip=false"),
             call -> assertThat(call).contains("surefire:test -Pquick"),
-            call -> assertThat(call).contains("-Dseeds=3 surefire:test@simulations -DfirstSeed=1 "),
+            call -> assertThat(call).contains("-Dseeds=2 surefire:test@simulations -DfirstSeed=1 "),
             call -> assertThat(call).contains("failsafe:verify", "-Dit.test="));
   }
 

@@ -4,12 +4,14 @@ import static io.gossip.raft.SimulatedCluster.INCREMENT;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.LongSimulation;
 import io.gossip.raft.SimulatedNodes.Node;
 import io.gossip.raft.model.Settings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** New nodes give up a group in memory only if none of them has a sign that it still runs. */
+@LongSimulation
 class WitnessesTest {
   private final SimulatedCluster cluster = new SimulatedCluster(1);
   private final SimulatedNodes network = cluster.network;

@@ -3,6 +3,7 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.protocol.ProtocolConfig;
 import io.gossip.protocol.Spreading;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A call waits until its event has been sent with a time that the members accept. */
+@LongSimulation
 class EventOutboxTest {
   private static final String SEED = "seed.example:7946";
 

@@ -2,6 +2,7 @@ package io.gossip.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.internal.Problem;
 import io.gossip.protocol.ProtocolConfig;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Readiness and problems of three seeds that do not all run. */
+@LongSimulation
 class FirstSeedTest {
   private static final String[] SEEDS = {"a:7946", "b:7946", "c:7946"};
 

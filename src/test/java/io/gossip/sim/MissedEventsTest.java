@@ -3,6 +3,7 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LongSimulation;
 import io.gossip.member.Bytes;
 import io.gossip.member.internal.Problem;
 import io.gossip.message.serf.EventId;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exactly the events that a peer never received are counted as missed. */
+@LongSimulation
 class MissedEventsTest {
   private static final int WINDOW = 512;
 

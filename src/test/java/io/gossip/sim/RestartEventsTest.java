@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every listener learns of each restart once, and takes nothing else for a restart. */
+@LongSimulation
 class RestartEventsTest {
   private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f");
 
@@ -137,7 +138,6 @@ class RestartEventsTest {
 
   @ParameterizedTest
   @CsvSource({"true,true", "true,false", "false,true", "false,false"})
-  @LongSimulation
   void onlyRestartsAreReportedAmongRandomFaults(boolean mixed, boolean signed) {
     for (int seed = 0; seed < 100; seed++) {
       form(seed, signed, mixed ? new String[] {"a", "b"} : new String[0]);

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pools of ours and of strangers, who know nothing of {@code _g} (wire §3). */
+@LongSimulation
 class StrangersTest {
   private static final long SECOND = 1_000;
   private static final int EACH = 6;
@@ -138,7 +139,6 @@ class StrangersTest {
   /** A Serf agent takes the place of one of ours, faster than anybody notices the change. */
   @ParameterizedTest
   @ValueSource(longs = {5, 6, 7, 8})
-  @LongSimulation
   void whoStopsAnnouncingIsAStrangerToEachAtItsFirstPingOrAck(long seed) {
     Simulation sim =
         SimFixture.converged(
@@ -192,7 +192,6 @@ class StrangersTest {
 
   @ParameterizedTest
   @ValueSource(longs = {10, 11})
-  @LongSimulation
   void sharedStateReachesOursAndNoStranger(long seed) {
     Simulation sim = pool(seed);
     sim.runFor(20 * SECOND);

@@ -2,6 +2,7 @@ package io.gossip.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.LongSimulation;
 import io.gossip.Seeds;
 import io.gossip.member.Dialect;
 import io.gossip.member.MemberAddress;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** A peer starts at a new address, without a store, under a name that its cluster still lists. */
+@LongSimulation
 class SuccessorTest {
   private static final long SECOND = 1_000;
   private static final String SEEDS = "seeds.example:7946";
