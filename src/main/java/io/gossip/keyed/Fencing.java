@@ -11,13 +11,15 @@ import org.jspecify.annotations.Nullable;
  * roster that was read after its key became free, so tokens order the owners of every key. Only a
  * change of the servers writes, and one read confirms any number of keys.
  *
+ * <p>The keys of a removed server are not loaded until its lease has run out, because a server that
+ * was declared failed may still have read the roster.
+ *
  * <p>Without a {@linkplain Roster#quorum quorum}, both sides of a partition can write the roster.
- * Three rules then keep them from taking the keys from each other:
+ * Two rules then keep them from taking the keys from each other:
  *
  * <ul>
  *   <li>Only a listed server removes one that is merely silent, and not while it waits as a
  *       minority.
- *   <li>The keys of a removed server are not loaded until its lease has run out.
  *   <li>A server that is not listed, and cannot reach all that are, only applies: it adds an entry
  *       in the joining phase, which any listed server deletes. If the entry stays, no listed server
  *       reads the roster any more, and the applicant replaces them.
@@ -70,9 +72,6 @@ final class Fencing {
   private long appliedSince = NEVER;
   private long applyFrom = Long.MIN_VALUE;
   private long spentToken = -1;
-
-  /** The last time at which a read has ended a period without a lease. */
-  private long resumedAt = Long.MIN_VALUE;
 
   /** The highest token that this server has had from a roster of other shared data; 0 if none. */
   private long foreignToken;
@@ -281,7 +280,6 @@ final class Fencing {
    */
   boolean received(long now, Roster read) {
     boolean interrupted = !leased(now);
-    resumedAt = interrupted ? now : resumedAt;
     inFlight = false;
     failing = false;
     confirmedCall = startedCalls;
@@ -344,25 +342,10 @@ final class Fencing {
     ranking = new Ranking(roster.servers().stream().filter(Fencing::serves).toList());
     ranking.servers().forEach(server -> peers.learn(now, server));
     for (Status server : before.servers()) {
-      if (!ranking.contains(server.session()) && mayHaveLease(now, server)) {
+      if (!ranking.contains(server.session())) {
         leases.add(new Lease(server, before, now + LEASE_MILLIS));
       }
     }
-  }
-
-  /**
-   * With a quorum, the lease of a silent server runs out before its failure is detected. A failure
-   * from a time without a quorum, or just after it, proves nothing: the repair may have renewed the
-   * leases of both. Neither does that of a server that has returned too late to refute its
-   * suspicion.
-   */
-  private boolean mayHaveLease(long now, Status server) {
-    Peer peer = peers.find(server.session());
-    return !roster.quorum()
-        || (peer != null
-            && peers.missing().contains(peer)
-            && (peer.missingSince <= resumedAt + LEASE_MILLIS
-                || peer.heardAt > now - LEASE_MILLIS));
   }
 
   private void followApplication(long now, boolean interrupted) {

@@ -68,9 +68,6 @@ final class Peer {
   /** The first attempt to send it a batch since it last accepted one; the maximum if none. */
   long askedAt = Long.MAX_VALUE;
 
-  /** When its last batch has arrived, even if its member counted as failed. */
-  long heardAt = Long.MIN_VALUE;
-
   /** When this endpoint last accepted one of its batches, which it counts as an answer. */
   long answeredAt = Long.MIN_VALUE;
 

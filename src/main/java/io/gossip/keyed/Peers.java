@@ -200,9 +200,6 @@ final class Peers {
       // It was only unreachable.
       readmit(now, peer);
     }
-    if (peer != null) {
-      peer.heardAt = now;
-    }
     return peer != null && peer.presence == Presence.PRESENT && !isSelf(peer) ? peer : null;
   }
 

@@ -353,10 +353,23 @@ class TakeoverTest {
   }
 
   @Test
-  void aQuorumThatNeverStoppedTakesOverAtOnce() {
+  void aSilentServerThatStillReachesTheQuorumKeepsItsLease() {
     cluster.rosterHasQuorum = true;
     form(EXCLUSIVE);
-    cluster.powerOff(c);
+    cluster.run(10_000);
+    List.of(a, b).forEach(other -> cluster.setLink(other, c, false));
+    cluster.run(7_000);
+    declareFailedByTheOthers();
+    assertEquals("pending", outcome(a, ofC.get(0), Fencing.LEASE_MILLIS - 100));
+    assertServedByTheMajority(ofC.get(0), 500);
+    assertEquals(0, cluster.overlaps);
+  }
+
+  @Test
+  void aQuorumTakesOverFromACrashedServerAtOnce() {
+    cluster.rosterHasQuorum = true;
+    form(EXCLUSIVE);
+    cluster.kill(c);
     assertServedByTheMajority(ofC.get(0), 500);
   }
 

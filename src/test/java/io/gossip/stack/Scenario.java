@@ -386,6 +386,23 @@ enum Scenario {
         cluster.jobs.slowHandlers = false;
         cluster.start(successor);
       }),
+  FAILED_SERVER_STILL_REACHES_THE_QUORUM(
+      Rule.ONE_INSTANCE,
+      Setup.of(Backend.MEMORY, 3).withCarts(true, false),
+      new Platform(Platform.Udp.WORKS, true),
+      (accidents, cluster) -> {
+        cluster.carts.pauseMillis = 100;
+        for (int i = 0; i < 3; i++) {
+          Machine first = cluster.machines.get(i % 3);
+          cluster.time.after(44_000, cluster.network.dropUdp((from, to) -> true));
+          cluster.time.after(50_000, cluster.network.dropUdp((from, to) -> to.equals(first)));
+          cluster.time.run(47_700);
+          accidents.blockTcpPort(first, 25_000);
+          cluster.time.run(3_700);
+          accidents.blockTcpPort(cluster.machines.get((i + 1) % 3), 10_000);
+          cluster.time.run(60_000);
+        }
+      }),
   EACH_NODE_RETURNS_FROM_A_CUT(
       Rule.NO_FALSE_FINDING,
       Setup.ofDefaults(Backend.MEMORY, 3, false),
