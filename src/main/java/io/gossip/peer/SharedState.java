@@ -80,6 +80,7 @@ final class SharedState {
   private final StateRepair repair;
   private final Confirmations confirmations;
   private final StateCatchUp catchUp;
+  private final MissedWrites missed;
   private final ValueKeeper keeper;
   private long lastToken;
 
@@ -108,6 +109,7 @@ final class SharedState {
     this.repair = new StateRepair(door, states);
     this.confirmations = new Confirmations(door, states, this::nextToken);
     this.catchUp = new StateCatchUp(door, states);
+    this.missed = new MissedWrites(door, states, repair);
     this.keeper = new ValueKeeper(door, states, new KeptKeys(), random);
   }
 
@@ -326,6 +328,7 @@ final class SharedState {
   void after(long now, Door out) {
     if (config.enabled()) {
       catchUp.noticeArrival(now);
+      missed.update(now, out);
     }
     catchUp.look(now, out);
     keeper.schedule(out);
@@ -562,6 +565,7 @@ final class SharedState {
     keeper.memberChanged(now, change.record().name());
     if (config.enabled()) {
       catchUp.changed(now, change);
+      missed.changed(change);
     }
     if (change.record().state().present()) {
       states.present(change.record().name());
