@@ -85,6 +85,7 @@ class PlantedFaultsTest {
   @Test
   void aJoinThatTrustsStoredFailures() throws Exception {
     plant("protocol/sync/DisputedMembers", "!names.isEmpty()", "false");
+    plantNoRepairAfterAnOutage();
     assertReports(Scenario.RESTART_WITH_THE_FAILURES_OF_A_PARTITION);
   }
 
@@ -254,6 +255,7 @@ class PlantedFaultsTest {
   @Test
   void aReturnWithoutACatchUp() throws Exception {
     plant("peer/SharedState", "catchUp.changed(now, change);", "");
+    plantNoRepairAfterAnOutage();
     assertReports(Scenario.SINGLETON_RETURNS_FROM_A_CUT);
   }
 
@@ -308,6 +310,12 @@ class PlantedFaultsTest {
     String text = Files.readString(source);
     assertTrue(text.contains(original), source + " no longer contains " + original);
     compile(source, text.replace(original, replacement));
+  }
+
+  /** That repair hides the faults of a returning member. */
+  private void plantNoRepairAfterAnOutage() throws IOException {
+    String update = "void update(long now, Door out) {";
+    plant("peer/MissedWrites", update, update + "if (true) return;");
   }
 
   private static Path sourceOf(String type) {
