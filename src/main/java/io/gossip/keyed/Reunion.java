@@ -36,6 +36,9 @@ final class Reunion {
 
   private long keptUntil = Long.MIN_VALUE;
 
+  /** Whether it loaded any of the {@link #keys} while it acted alone. */
+  private boolean servedAlone;
+
   Reunion(Peers peers, MinorityWait wait, Instances instances) {
     this.peers = peers;
     this.wait = wait;
@@ -46,6 +49,7 @@ final class Reunion {
   void loading(long now, String key) {
     if (keys.size() < Takeovers.MAX_TAKEN_KEYS && wait.standing(now) == Standing.ALONE) {
       keys.add(key);
+      servedAlone = true;
     }
   }
 
@@ -73,6 +77,11 @@ final class Reunion {
           vacated(key);
         }
       }
+    }
+    if (servedAlone) {
+      // The other side does not report the keys that it has released before the meeting.
+      instances.contestAll();
+      instances.evictAll(Ending.MOVED, slot -> true);
     }
   }
 
@@ -104,6 +113,7 @@ final class Reunion {
       keptUntil = now + MinorityWait.INCIDENT_MILLIS;
     } else if (now >= keptUntil) {
       keys.clear();
+      servedAlone = false;
     }
   }
 }

@@ -43,7 +43,7 @@ class ScenarioTest {
   @ValueSource(longs = {0, 1_000})
   void aServerThatStartedAloneCostsNoUpdateAfterItHasMetItsCluster(long lateMillis) {
     Setup setup = Setup.ofDefaults(Backend.NONE, 3, true).withCarts(false, true).late(lateMillis);
-    for (long seed = 0; seed < 3; seed++) {
+    for (long seed = 0; seed < 20; seed++) {
       AtomicLong resumedAt = new AtomicLong();
       Consumer<Accidents> script =
           accidents -> {
