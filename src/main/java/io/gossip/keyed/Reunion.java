@@ -47,10 +47,15 @@ final class Reunion {
 
   /** Remembers the keys of a server that acts alone, because they may be idle before a meeting. */
   void loading(long now, String key) {
-    if (keys.size() < Takeovers.MAX_TAKEN_KEYS && wait.standing(now) == Standing.ALONE) {
+    if (!instances.exclusive() && keys.size() < Takeovers.MAX_TAKEN_KEYS && actsAlone(now)) {
       keys.add(key);
       servedAlone = true;
     }
+  }
+
+  /** A server that knows no other may be apart too: an only seed waits for nobody. */
+  private boolean actsAlone(long now) {
+    return peers.ranking().servers().size() == 1 || wait.standing(now) == Standing.ALONE;
   }
 
   /** Looks for servers that appear without having joined. Call it when the servers have changed. */
@@ -109,7 +114,7 @@ final class Reunion {
     if (keys.isEmpty()) {
       return;
     }
-    if (wait.standing(now) == Standing.ALONE) {
+    if (actsAlone(now)) {
       keptUntil = now + MinorityWait.INCIDENT_MILLIS;
     } else if (now >= keptUntil) {
       keys.clear();

@@ -10,11 +10,14 @@ import io.gossip.member.MemberState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What two servers release when they first learn of each other. */
+/** What servers release when they first learn of each other. */
 class ReunionTest {
   private final ScriptedCluster cluster = new ScriptedCluster();
-  private final List<String> ofA = keysOf("a", 2, "a", "b");
-  private final List<String> ofB = keysOf("b", 2, "a", "b");
+  private final List<String> ofA = keysOf("a", 2, "a", "b", "c");
+  private final List<String> ofB = keysOf("b", 2, "a", "b", "c");
+  private Node a;
+  private Node b;
+  private Node c;
 
   private List<String> releases() {
     return cluster.events.stream().filter(event -> event.contains(" release ")).toList();
@@ -25,36 +28,77 @@ class ReunionTest {
     to.later(() -> to.member.announcement(other.name, other.announcement));
   }
 
-  @Test
-  void anOwnerReleasesOnlyTheKeysThatBothHaveLoadedAndDoesSoLast() {
-    Node a = cluster.start("a", PLAIN);
+  /** Starts the servers a and c, and b without a link to them, like an only seed that restarts. */
+  private void startApart() {
+    a = cluster.start("a", PLAIN);
+    c = cluster.start("c", PLAIN);
     cluster.setLink("a", "b", false);
-    Node b = cluster.start("b", PLAIN);
+    cluster.setLink("c", "b", false);
+    b = cluster.start("b", PLAIN);
+    cluster.run(1_000);
+  }
+
+  private void meet() {
+    for (Node other : List.of(a, c)) {
+      cluster.setLink(other, b, true);
+      introduce(other, b);
+      introduce(b, other);
+    }
+    cluster.run(1_000);
+  }
+
+  /** Requests a key at one server until it has become idle everywhere else. */
+  private void keepActive(Node node, String key) {
+    for (int i = 0; i < 3; i++) {
+      node.request(key);
+      cluster.run(PLAIN.idleMillis() / 2);
+    }
+  }
+
+  @Test
+  void aClusterReleasesOnlyTheKeysThatBothSidesHaveLoadedAndDoesSoLast() {
+    startApart();
     ofA.forEach(a::request);
-    ofB.forEach(b::request);
-    a.request(ofB.get(0));
     b.request(ofA.get(0));
     cluster.run(1_000);
 
-    cluster.setLink(a, b, true);
-    introduce(a, b);
-    introduce(b, a);
-    cluster.run(1_000);
+    meet();
 
-    assertThat(releases())
-        .hasSize(4)
-        .containsSubsequence(moved("b", ofA.get(0)), moved("a", ofA.get(0)))
-        .containsSubsequence(moved("a", ofB.get(0)), moved("b", ofB.get(0)));
+    assertThat(releases()).containsExactly(moved("b", ofA.get(0)), moved("a", ofA.get(0)));
+  }
+
+  @Test
+  void aLoneServerReleasesAKeyThatTheClusterHadReleasedBefore() {
+    startApart();
+    a.request(ofB.get(0));
+    keepActive(b, ofB.get(0));
+    cluster.events.clear();
+
+    meet();
+
+    assertThat(releases()).containsExactly(moved("b", ofB.get(0)));
+  }
+
+  @Test
+  void aClusterReleasesAKeyThatALoneServerHadReleasedBefore() {
+    startApart();
+    b.request(ofA.get(0));
+    keepActive(a, ofA.get(0));
+    cluster.events.clear();
+
+    meet();
+
+    assertThat(releases()).containsExactly(moved("a", ofA.get(0)));
   }
 
   @Test
   void anOrdinaryJoinReleasesEachMovedKeyOnce() {
-    Node a = cluster.start("a", PLAIN);
+    a = cluster.start("a", PLAIN);
     ofA.forEach(a::request);
     ofB.forEach(a::request);
     cluster.run(1_000);
 
-    Node b = cluster.start("b", PLAIN);
+    b = cluster.start("b", PLAIN);
     ofB.forEach(b::request);
     cluster.run(1_000);
 
