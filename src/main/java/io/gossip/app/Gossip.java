@@ -241,7 +241,7 @@ public final class Gossip {
    * @since 0.9.0
    */
   public SessionStore sessionStore() {
-    return new SharedSessionStore(vertx, share.member().data());
+    return SharedSessionStore.create(vertx, share.member().data());
   }
 
   /**

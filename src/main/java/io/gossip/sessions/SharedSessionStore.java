@@ -22,10 +22,15 @@ public final class SharedSessionStore implements SessionStore {
   private final SessionEntries entries;
   private final VertxContextPRNG random;
 
-  public SharedSessionStore(Vertx vertx, MemberData data) {
+  private SharedSessionStore(Vertx vertx, MemberData data) {
     this.data = data;
     this.entries = new SessionEntries(vertx, data);
     this.random = VertxContextPRNG.current(vertx);
+  }
+
+  /** Returns the interface, so that the JVM can verify a caller without loading vertx-web. */
+  public static SessionStore create(Vertx vertx, MemberData data) {
+    return new SharedSessionStore(vertx, data);
   }
 
   @Override

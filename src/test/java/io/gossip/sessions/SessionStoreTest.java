@@ -30,8 +30,8 @@ class SessionStoreTest {
   private static final long TIMEOUT = 1_800_000;
 
   private final SlowData data = new SlowData(VERTX);
-  private final SessionStore here = new SharedSessionStore(VERTX, data);
-  private final SessionStore there = new SharedSessionStore(VERTX, data);
+  private final SessionStore here = SharedSessionStore.create(VERTX, data);
+  private final SessionStore there = SharedSessionStore.create(VERTX, data);
 
   @AfterAll
   static void close() throws TimeoutException {
