@@ -113,8 +113,8 @@ class DoctorCommandTest {
   @Test
   void aStreamOfSomethingElseIsNoGossipPeer() throws Exception {
     NetServer http = peers.vertx().createNetServer();
-    http.connectHandler(
-        socket -> socket.end(io.vertx.core.buffer.Buffer.buffer("HTTP/1.1 400\r\n")));
+    // A close with unread input is a reset, and Windows then discards the response.
+    http.connectHandler(socket -> socket.handler(request -> socket.write("HTTP/1.1 400\r\n")));
     int port = http.listen(0, "127.0.0.1").await(5, TimeUnit.SECONDS).actualPort();
     blames(port, "does not speak the gossip protocol");
   }
