@@ -16,6 +16,8 @@ isolate=(unshare -n)
 missing() {
   if [ ! -x $wine/wine64 ]; then
     echo 'Wine is not installed'
+  elif [[ $($wine/wine64 --version) == wine-[0-9].* ]]; then
+    echo 'needs Wine 10 or later, which Debian 13 has' # The JDK calls GetAnycastIpAddressTable.
   elif [ ! -f "$jdk/bin/java.exe" ]; then
     echo 'a Windows JDK is not installed'
   elif ! "${isolate[@]}" ip link set lo up 2>/dev/null; then
