@@ -12,6 +12,7 @@
     <!-- src/bench/bench.sh passes the version that the library is built with. -->
     <netty.version>4.2.22.Final</netty.version>
     <jmh.version>1.37</jmh.version>
+    <infinispan.version>16.0.7</infinispan.version>
     <scalecube.version>2.7.10</scalecube.version>
     <library.jar>${project.basedir}/../../target/gossip.jar</library.jar>
   </properties>
@@ -72,7 +73,27 @@
           <groupId>io.vertx</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+        <!-- Infinispan 14 does not start on Java 25. -->
+        <exclusion>
+          <groupId>org.infinispan</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.infinispan</groupId>
+      <artifactId>infinispan-multimap</artifactId>
+      <version>${infinispan.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.infinispan</groupId>
+      <artifactId>infinispan-clustered-lock</artifactId>
+      <version>${infinispan.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.infinispan</groupId>
+      <artifactId>infinispan-clustered-counter</artifactId>
+      <version>${infinispan.version}</version>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>

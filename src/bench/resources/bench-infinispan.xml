@@ -2,7 +2,7 @@
 <infinispan>
   <jgroups>
     <stack name="bench" extends="tcp">
-      <!-- JGroups 5.2 enables Nagle's algorithm, which delays some calls by 40 ms. -->
+      <!-- Nagle's algorithm would delay some calls by 40 ms. -->
       <TCP tcp_nodelay="true" stack.combine="COMBINE"/>
       <TCPPING initial_hosts="${jgroups.tcpping.initial_hosts}" port_range="0"
                stack.combine="REPLACE" stack.position="MPING"/>
