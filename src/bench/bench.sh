@@ -105,7 +105,7 @@ build_memberlist() (
 )
 
 integration_test() {
-  ./mvnw -q -B -Dasciidoctor.skip verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
+  ./mvnw -q -B -Dasciidoctor.skip verify -Pnamespaces -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
     -Dinvoker.skip "-Dit.test=$1" -Dfull -Dlong
 }
 

@@ -25,7 +25,7 @@ done
 rm -rf target/faults
 mkdir -p target/faults
 cp -r target/{classes,test-classes,gossip.jar} target/faults # a build meanwhile must not disturb it
-run=(java "-Dgossip.jar=$PWD/target/faults/gossip.jar"
+run=(src/build/namespace/bin/java "-Dgossip.jar=$PWD/target/faults/gossip.jar"
   -cp "target/faults/test-classes:target/faults/classes:$(cat target/faults.classpath)")
 if [ -n "$minutes" ]; then
   "${run[@]}" io.gossip.faults.ConstantFaults "$minutes" "${seed[@]}"
