@@ -211,6 +211,11 @@ windows_stages() {
 release_stages() {
   stage 'README walkthrough' src/build/newcomer.sh
   stage 'Release build' maven package invoker:install deploy:deploy -Prelease -DskipTests -Dinvoker.skip=false
+  if [ "$(git rev-parse --is-shallow-repository 2>/dev/null)" = false ]; then
+    stage 'API check' src/build/api-check.sh
+  else
+    record skipped 'API check' 'needs a complete Git clone'
+  fi
   stage Applications maven invoker:run
   stage 'README example from the release' src/build/newcomer.sh --from target/release
 }

@@ -4,7 +4,7 @@
 # usage: src/build/api-check.sh [COMMIT], by default the latest release
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-release=${1:-dc4bb6d4}
+release=${1:-0ee51b15}
 commit=$(git rev-parse --verify -q "$release^{commit}") ||
   { echo "$release is not a commit in this clone; a shallow clone needs git fetch --unshallow" >&2 && exit 2; }
 out=target/api-check
