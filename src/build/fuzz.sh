@@ -15,7 +15,7 @@ mkdir -p target/fuzz
 cp -r target/{classes,test-classes} target/fuzz # isolates this run from concurrent builds
 cd target/fuzz
 find ../../src/fuzz/java -name '*.java' -exec javac -proc:none -cp "$classpath" -d test-classes {} +
-java -cp "$classpath" io.gossip.wire.SeedFiles corpus
+java -cp "$classpath" io.gossip.core.wire.SeedFiles corpus
 
 # Query filters are regular expressions by design, so this detector reports even those that are
 # refused. FiltersTest covers the limit on their cost.

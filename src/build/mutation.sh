@@ -6,7 +6,7 @@
 #   --threads N: test N mutants in parallel, which helps when tests mostly wait
 #   --part K/N: test only one of N parts of the classes
 #   --sample N: test only N mutants per class to estimate a large package
-#   PACKAGE: for example state or integration.resolver. The default is every package changed since
+#   PACKAGE: for example core.state or integration.resolver. The default is every package changed since
 #            COMMIT, which defaults to origin/main
 set -euo pipefail
 cd "$(dirname "$0")/../.."

@@ -1,4 +1,4 @@
-// Presents the health result of the server. The rules are in the Java package io.gossip.health.
+// Presents the health result of the server. The rules are in the Java package io.gossip.monitoring.health.
 import { computed, h, onMounted } from "./lib/vue.js";
 import { ForceLeave, Join } from "./actions.js";
 import { causeOf } from "./causes.js";

@@ -1,6 +1,7 @@
 package io.gossip;
 
 import static io.gossip.LayerRules.CORE;
+import static io.gossip.LayerRules.RAFT;
 import static io.gossip.MainClasses.nameOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -141,9 +142,10 @@ class ArchitectureTest {
   @Test
   void theCoreAndRaftAreDeterministic() {
     assertThat(
-            usersIn(CORE + "|raft", "System\\.(currentTimeMillis|nanoTime)|Instant\\.now|Thread"))
+            usersIn(
+                CORE + "|" + RAFT, "System\\.(currentTimeMillis|nanoTime)|Instant\\.now|Thread"))
         .isEmpty();
-    assertThat(usersIn(CORE + "|raft", "\\.Random\\w*\\.<init>")).isEmpty();
+    assertThat(usersIn(CORE + "|" + RAFT, "\\.Random\\w*\\.<init>")).isEmpty();
     assertThat(usersIn(CORE, "java\\.util\\.(concurrent|Random)|DatagramSocket|ServerSocket"))
         .isEmpty();
     assertThat(usersIn(CORE, "org\\.slf4j|System\\.(out|err)")).isEmpty();

@@ -70,7 +70,7 @@ public final class HeldNames {
     String name = type.getName();
     return name.startsWith("io.gossip.")
         && !name.startsWith("io.gossip.sim.")
-        && !name.startsWith("io.gossip.wire.");
+        && !name.startsWith("io.gossip.core.wire.");
   }
 
   private static Object read(Field field, Object owner) {

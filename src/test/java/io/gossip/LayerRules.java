@@ -36,44 +36,44 @@ abstract class LayerRules {
       table(
           """
           member:
-          message: member
-          protocol: message member
-          wire: message member
-          serf: protocol message member
-          crdt: member
-          state: crdt message member
-          peer: serf state crdt protocol message member
-          calls: member
-          keyed: calls member
-          singleton: keyed calls member
-          jobs: calls member
-          raft: member
-          sim: peer serf state protocol wire message member
+          core.message: member
+          core.protocol: core.message member
+          core.wire: core.message member
+          core.serf: core.protocol core.message member
+          core.crdt: member
+          core.state: core.crdt core.message member
+          core.peer: core.serf core.state core.crdt core.protocol core.message member
+          services.calls: member
+          services.keyed: services.calls member
+          services.singleton: services.keyed services.calls member
+          services.jobs: services.calls member
+          shareddata.raft: member
+          sim: core.peer core.serf core.state core.protocol core.wire core.message member
           isolation: vertx member
           config.input: vertx member
-          health.wording: member
-          bus: vertx health.wording singleton keyed member
-          assembly: vertx bus jobs singleton keyed calls member
-          health.history: vertx bus singleton member
-          health: vertx health.history bus member
-          metrics: vertx member
-          remote: vertx wire message member
-          node: vertx remote assembly bus config.input calls peer serf state crdt protocol wire message member
-          storage: vertx health.history assembly bus config.input member
-          client: vertx assembly bus config.input crdt singleton keyed calls member
-          web: vertx client metrics health health.history assembly bus config.input jobs singleton member
+          bus.wording: member
+          bus: vertx bus.wording services.singleton services.keyed member
+          assembly: vertx bus services.jobs services.singleton services.keyed services.calls member
+          monitoring.health.history: vertx bus services.singleton member
+          monitoring.health: vertx monitoring.health.history bus member
+          monitoring.metrics: vertx member
+          remote: vertx core.wire core.message member
+          node: vertx remote assembly bus config.input services.calls core.peer core.serf core.state core.crdt core.protocol core.wire core.message member
+          storage: vertx monitoring.health.history assembly bus config.input member
+          client: vertx assembly bus config.input core.crdt services.singleton services.keyed services.calls member
+          web: vertx client monitoring.metrics monitoring.health monitoring.health.history assembly bus config.input services.jobs services.singleton member
           composition: vertx web storage node
           config: vertx web storage node config.input member
           agreement: vertx
-          config.member: vertx agreement config web storage node config.input keyed member
+          config.member: vertx agreement config web storage node config.input services.keyed member
           shareddata.encoding: vertx member
-          shareddata: vertx shareddata.encoding config.member agreement config storage node assembly bus config.input raft singleton keyed calls member
-          sessions: vertx shareddata.encoding assembly member
-          testing: vertx shareddata.encoding agreement client assembly bus crdt singleton keyed member
-          integration: vertx client metrics bus config.input member
-          integration.cluster: vertx shareddata config.member agreement composition web storage node assembly bus config.input singleton keyed calls member
-          app: vertx sessions shareddata config.member agreement config composition web client storage node assembly bus config.input jobs member
-          cli: vertx integration.cluster shareddata config.member config composition web client storage node remote health health.history assembly bus config.input sim member
+          shareddata: vertx shareddata.encoding config.member agreement config storage node assembly bus config.input shareddata.raft services.singleton services.keyed services.calls member
+          shareddata.sessions: vertx shareddata.encoding assembly member
+          testing: vertx shareddata.encoding agreement client assembly bus core.crdt services.singleton services.keyed member
+          integration: vertx client monitoring.metrics bus config.input member
+          integration.cluster: vertx shareddata config.member agreement composition web storage node assembly bus config.input services.singleton services.keyed services.calls member
+          app: vertx shareddata.sessions shareddata config.member agreement config composition web client storage node assembly bus config.input services.jobs member
+          cli: vertx integration.cluster shareddata config.member config composition web client storage node remote monitoring.health monitoring.health.history assembly bus config.input sim member
           """);
 
   /** The types whose package is not that of their layer, each with where it belongs. */
@@ -92,22 +92,23 @@ abstract class LayerRules {
   private static final Map<String, List<String>> PARTS =
       table(
           """
-          protocol: TOP dispatch detection sync broadcast membership context queue table BASE
+          core.protocol: TOP dispatch detection sync broadcast membership context queue table BASE
           node: TOP runtime tracking transport stats process BASE
           storage: TOP sqlite file store
           shareddata: TOP replicated postgres nodes calls
           integration.cluster: TOP eventbus
-          raft: TOP rules client leader engine store message data model
+          shareddata.raft: TOP rules client leader engine store message data model
           web: TOP auth tls BASE metrics api bundle http
           """);
 
   private static final Pattern BASE =
       Pattern.compile(
-          "protocol\\.(?!Swim$|LayerDoor$)\\w+"
+          "core\\.protocol\\.(?!Swim$|LayerDoor$)\\w+"
               + "|node\\.(?!GossipVerticle$)\\w+"
               + "|web\\.WebOptions(Converter)?");
 
-  static final String CORE = "member|message|protocol|serf|crdt|state|peer|keyed|singleton|jobs";
+  static final String CORE = "member|(core(?!.wire)|services(?!.calls))[a-z.]*";
+  static final String RAFT = "shareddata.raft";
 
   private record Use(String user, String used) {}
 
@@ -183,14 +184,14 @@ abstract class LayerRules {
   @Test
   void theCoreAndRaftTakeNoLocks() {
     var locks = Pattern.compile("(?m)^[^*\\n]*synchronized").asPredicate();
-    assertThat(sourcesOf(CORE + "|raft").filter(file -> locks.test(contentOf(file)))).isEmpty();
+    assertThat(sourcesOf(CORE + "|" + RAFT).filter(file -> locks.test(contentOf(file)))).isEmpty();
   }
 
   @Test
   @Slow
   void theCoreCompilesWithTheBaseModuleAlone(@TempDir File out) {
     var options = Stream.of("--limit-modules", "java.base", "-proc:none", "-d", out.getPath());
-    var files = sourcesOf(CORE + "|calls").map(File::getPath);
+    var files = sourcesOf(CORE + "|services.calls").map(File::getPath);
     run("javac", Stream.concat(options, files).toArray(String[]::new));
   }
 
@@ -205,8 +206,8 @@ abstract class LayerRules {
       return MAY_USE.get(layer).contains("vertx");
     } else if (!usedClass.startsWith("io.gossip.")) {
       return true;
-    } else if (user.startsWith("raft.rules.")) { // Its decisions are a function of values.
-      return used.matches("(raft\\.(rules|message|data|model)|member)\\..*");
+    } else if (user.startsWith(RAFT + ".rules.")) { // Its decisions are a function of values.
+      return used.matches("(shareddata\\.raft\\.(rules|message|data|model)|member)\\..*");
     } else if (!layerOf(used).equals(layer)) {
       return MAY_USE.get(layer).contains(layerOf(used)) || isReturnedByApi(user, used);
     } else if (layer.equals("integration")) {
@@ -217,10 +218,10 @@ abstract class LayerRules {
 
   /** Commands receive these types of the core from public methods of node and sim. */
   private static boolean isReturnedByApi(String user, String used) {
-    return (user.matches("cli\\.(agent|sim)\\..*") && used.equals("protocol.ProtocolConfig"))
+    return (user.matches("cli\\.(agent|sim)\\..*") && used.equals("core.protocol.ProtocolConfig"))
         || (user.equals("cli.sim.SimulatedGroup")
             && used.matches(
-                "peer\\.(Peer|StateCommands|WatchInputs)|protocol\\.Ties|message\\.Announcement"));
+                "core\\.(peer\\.(Peer|StateCommands|WatchInputs)|protocol\\.Ties|message\\.Announcement)"));
   }
 
   /** The name that a class has in the tables. A package "internal" counts as its parent. */
@@ -231,8 +232,11 @@ abstract class LayerRules {
   }
 
   private static String layerOf(String name) {
-    String nested = name.replaceFirst("^(\\w+\\.\\w+)\\..*", "$1");
-    return MAY_USE.containsKey(nested) ? nested : name.replaceFirst("\\..*", "");
+    String layer = name;
+    while (!MAY_USE.containsKey(layer) && layer.contains(".")) {
+      layer = layer.substring(0, layer.lastIndexOf('.'));
+    }
+    return layer;
   }
 
   /** The subpackage of a class. A class in the layer's own package is TOP unless it is in BASE. */

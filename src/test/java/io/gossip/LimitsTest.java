@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.Setting;
-import io.gossip.state.StateConfig;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.protocol.Setting;
+import io.gossip.core.state.StateConfig;
 import io.vertx.core.http.HttpServerOptions;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -172,15 +172,16 @@ class LimitsTest {
     long maxMembers = field(Setting.class, "max").getLong(Setting.MAX_MEMBERS);
     assertStated("`maxMembers`, up to %,d ", maxMembers);
     assertStated("queued after %d s", constant("node.tracking.Joins", "BATCH_MILLIS") / 1_000);
-    assertStated("repair only the latest %d events", constant("serf.EventBuffer", "WINDOW"));
+    assertStated("repair only the latest %d events", constant("core.serf.EventBuffer", "WINDOW"));
   }
 
   @Test
   void theLimitsOfLargerClustersMatch() throws Exception {
     Path page = WrittenPage.file("internals/measuring");
-    assertStated(page, "limit of %,d owners", constant("wire.WireLimits", "STATE_OWNERS"));
+    assertStated(page, "limit of %,d owners", constant("core.wire.WireLimits", "STATE_OWNERS"));
     assertStated(page, "leave %d bytes per member", StateConfig.DEFAULT.maxBytes() / 100_000);
-    assertStated(page, "the %,d that are kept", constant("protocol.queue.Rumours", "MAX_HEARD"));
+    assertStated(
+        page, "the %,d that are kept", constant("core.protocol.queue.Rumours", "MAX_HEARD"));
   }
 
   private static void assertStated(String format, long number) throws IOException {

@@ -1,9 +1,9 @@
 package io.gossip;
 
+import io.gossip.core.protocol.Setting;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.runtime.OptionValues;
 import io.gossip.node.runtime.StateDefaults;
-import io.gossip.protocol.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.gossip.sim;
 
-import io.gossip.protocol.Detection;
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.core.protocol.Detection;
+import io.gossip.core.protocol.ProtocolConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,17 +1,17 @@
 package io.gossip.jmh;
 
+import io.gossip.core.message.Ack;
+import io.gossip.core.message.Alive;
+import io.gossip.core.message.Announcement;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.IndirectPing;
+import io.gossip.core.message.Origin;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.protocol.Swim;
+import io.gossip.core.protocol.Wakeup;
+import io.gossip.core.wire.MessageCodec;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Ack;
-import io.gossip.message.Alive;
-import io.gossip.message.Announcement;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.IndirectPing;
-import io.gossip.message.Origin;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.Swim;
-import io.gossip.protocol.Wakeup;
-import io.gossip.wire.MessageCodec;
 import java.util.List;
 import java.util.Random;
 

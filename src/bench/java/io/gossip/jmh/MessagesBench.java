@@ -1,14 +1,14 @@
 package io.gossip.jmh;
 
+import io.gossip.core.message.Ack;
+import io.gossip.core.message.Announcement;
+import io.gossip.core.message.Dead;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.IndirectPing;
+import io.gossip.core.message.Ping;
+import io.gossip.core.message.Source;
+import io.gossip.core.message.Suspect;
 import io.gossip.member.Bytes;
-import io.gossip.message.Ack;
-import io.gossip.message.Announcement;
-import io.gossip.message.Dead;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.IndirectPing;
-import io.gossip.message.Ping;
-import io.gossip.message.Source;
-import io.gossip.message.Suspect;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

@@ -1,15 +1,15 @@
 package io.gossip.jmh;
 
+import io.gossip.core.message.Ack;
+import io.gossip.core.message.Announcement;
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.Ping;
+import io.gossip.core.message.Source;
+import io.gossip.core.message.Suspect;
+import io.gossip.core.wire.Opened;
+import io.gossip.core.wire.PacketCodec;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.Bytes;
-import io.gossip.message.Ack;
-import io.gossip.message.Announcement;
-import io.gossip.message.Encoded;
-import io.gossip.message.Ping;
-import io.gossip.message.Source;
-import io.gossip.message.Suspect;
-import io.gossip.wire.Opened;
-import io.gossip.wire.PacketCodec;
-import io.gossip.wire.WireOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

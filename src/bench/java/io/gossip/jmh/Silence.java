@@ -1,14 +1,14 @@
 package io.gossip.jmh;
 
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.Notice;
+import io.gossip.core.message.Ping;
+import io.gossip.core.message.Repair;
+import io.gossip.core.protocol.Effects;
+import io.gossip.core.protocol.MemberChange;
+import io.gossip.core.protocol.SilentWorld;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Encoded;
-import io.gossip.message.Notice;
-import io.gossip.message.Ping;
-import io.gossip.message.Repair;
-import io.gossip.protocol.Effects;
-import io.gossip.protocol.MemberChange;
-import io.gossip.protocol.SilentWorld;
 import java.util.List;
 
 /** A world that does nothing of what it is asked for, and counts what would have been sent. */

@@ -1,6 +1,6 @@
 package io.gossip.assembly;
 
-import io.gossip.keyed.Scheduler;
+import io.gossip.services.keyed.Scheduler;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;

@@ -2,7 +2,7 @@ package io.gossip.assembly;
 
 import io.gossip.assembly.BusRequests.Request;
 import io.gossip.isolation.Contexts;
-import io.gossip.keyed.Failure;
+import io.gossip.services.keyed.Failure;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,9 +1,9 @@
 package io.gossip.assembly;
 
-import io.gossip.keyed.Conditions;
-import io.gossip.keyed.KeyedEndpoint;
-import io.gossip.keyed.KeyedMember;
-import io.gossip.keyed.Settings;
+import io.gossip.services.keyed.Conditions;
+import io.gossip.services.keyed.KeyedEndpoint;
+import io.gossip.services.keyed.KeyedMember;
+import io.gossip.services.keyed.Settings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * @param waitingRequests the requests that wait here for their keys
  * @param pendingRequests the requests made here that have not ended
  * @param members the members that own keys, sorted by name
- * @param counters by the lower-case names of {@link io.gossip.keyed.KeyedCounter}
+ * @param counters by the lower-case names of {@link io.gossip.services.keyed.KeyedCounter}
  */
 @NullMarked
 public record KeyedStats(

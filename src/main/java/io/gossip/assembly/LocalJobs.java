@@ -1,11 +1,11 @@
 package io.gossip.assembly;
 
-import io.gossip.jobs.JobRecord;
-import io.gossip.jobs.JobRecord.Ended;
-import io.gossip.jobs.JobRecord.Run;
-import io.gossip.jobs.JobStatus;
-import io.gossip.jobs.Schedule;
 import io.gossip.member.internal.Problem;
+import io.gossip.services.jobs.JobRecord;
+import io.gossip.services.jobs.JobRecord.Ended;
+import io.gossip.services.jobs.JobRecord.Run;
+import io.gossip.services.jobs.JobStatus;
+import io.gossip.services.jobs.Schedule;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.gossip.assembly.Shutdown.PeerSteps;
 import io.gossip.assembly.Shutdown.Reason;
 import io.gossip.bus.internal.PeerStatus;
 import io.gossip.isolation.Contexts;
-import io.gossip.keyed.Arrival;
+import io.gossip.services.keyed.Arrival;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,9 +1,9 @@
 package io.gossip.assembly;
 
 import io.gossip.assembly.Shutdown.Singleton;
-import io.gossip.keyed.Departure;
-import io.gossip.keyed.KeyedMember;
-import io.gossip.singleton.Candidate;
+import io.gossip.services.keyed.Departure;
+import io.gossip.services.keyed.KeyedMember;
+import io.gossip.services.singleton.Candidate;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Map;

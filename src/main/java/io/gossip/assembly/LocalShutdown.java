@@ -3,7 +3,7 @@ package io.gossip.assembly;
 import io.gossip.assembly.Shutdown.PeerSteps;
 import io.gossip.assembly.Shutdown.Reason;
 import io.gossip.isolation.Contexts;
-import io.gossip.keyed.Departure;
+import io.gossip.services.keyed.Departure;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

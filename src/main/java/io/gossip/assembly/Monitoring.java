@@ -1,12 +1,12 @@
 package io.gossip.assembly;
 
 import io.gossip.bus.internal.DataReport;
-import io.gossip.calls.CallProblems;
-import io.gossip.calls.CallRecorder;
 import io.gossip.isolation.Contexts;
-import io.gossip.keyed.SeedSearch;
-import io.gossip.keyed.Settings;
 import io.gossip.member.internal.Problem;
+import io.gossip.services.calls.CallProblems;
+import io.gossip.services.calls.CallRecorder;
+import io.gossip.services.keyed.SeedSearch;
+import io.gossip.services.keyed.Settings;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.gossip.assembly;
 
-import io.gossip.calls.Absence;
-import io.gossip.calls.CallSeries;
-import io.gossip.keyed.MinorityWait;
-import io.gossip.keyed.Settings;
-import io.gossip.keyed.Standing;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
+import io.gossip.services.calls.Absence;
+import io.gossip.services.calls.CallSeries;
+import io.gossip.services.keyed.MinorityWait;
+import io.gossip.services.keyed.Settings;
+import io.gossip.services.keyed.Standing;
 import java.util.function.Consumer;
 
 /**

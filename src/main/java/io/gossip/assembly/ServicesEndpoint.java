@@ -2,13 +2,13 @@ package io.gossip.assembly;
 
 import io.gossip.assembly.LocalServices.Keyed;
 import io.gossip.bus.internal.KeyedFigures;
-import io.gossip.calls.CallKind;
-import io.gossip.calls.CallRecorder;
-import io.gossip.calls.CallSeries;
 import io.gossip.isolation.JsonFormat;
-import io.gossip.keyed.KeyedMember;
 import io.gossip.member.Bytes;
-import io.gossip.singleton.Candidate;
+import io.gossip.services.calls.CallKind;
+import io.gossip.services.calls.CallRecorder;
+import io.gossip.services.calls.CallSeries;
+import io.gossip.services.keyed.KeyedMember;
+import io.gossip.services.singleton.Candidate;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;

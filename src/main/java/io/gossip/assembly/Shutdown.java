@@ -5,8 +5,8 @@ import static io.gossip.assembly.Shutdown.Reason.LEAVE;
 import static io.gossip.assembly.Shutdown.Reason.MAINTENANCE;
 import static io.gossip.assembly.Shutdown.Reason.UNDEPLOY;
 
-import io.gossip.keyed.Departure;
-import io.gossip.keyed.Scheduler;
+import io.gossip.services.keyed.Departure;
+import io.gossip.services.keyed.Scheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;

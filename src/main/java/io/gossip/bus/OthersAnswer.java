@@ -1,8 +1,8 @@
 package io.gossip.bus;
 
 import io.gossip.bus.internal.Fields;
-import io.gossip.health.wording.AttemptWords;
-import io.gossip.health.wording.Story;
+import io.gossip.bus.wording.AttemptWords;
+import io.gossip.bus.wording.Story;
 import io.gossip.member.internal.SomeNames;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -3,7 +3,7 @@ package io.gossip.bus;
 import io.gossip.bus.internal.FailureEvents;
 import io.gossip.bus.internal.Fields;
 import io.gossip.bus.internal.MemberJson;
-import io.gossip.health.wording.Story;
+import io.gossip.bus.wording.Story;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;

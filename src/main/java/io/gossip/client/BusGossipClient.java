@@ -28,7 +28,7 @@ import io.gossip.isolation.Contexts;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
-import io.gossip.singleton.Election;
+import io.gossip.services.singleton.Election;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;

@@ -7,7 +7,7 @@ import io.gossip.bus.StateJson;
 import io.gossip.bus.StateList;
 import io.gossip.bus.internal.Addresses;
 import io.gossip.bus.internal.LocalBus;
-import io.gossip.crdt.ValueType;
+import io.gossip.core.crdt.ValueType;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.SomeNames;
 import io.vertx.core.Future;

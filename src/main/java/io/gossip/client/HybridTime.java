@@ -1,6 +1,6 @@
 package io.gossip.client;
 
-import io.gossip.crdt.Stamp;
+import io.gossip.core.crdt.Stamp;
 
 /**
  * A hybrid logical clock timestamp (Kulkarni et al. 2014). It is later than every timestamp that

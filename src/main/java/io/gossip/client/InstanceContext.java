@@ -2,7 +2,7 @@ package io.gossip.client;
 
 import static io.gossip.client.BusGossipClient.given;
 
-import io.gossip.keyed.Task;
+import io.gossip.services.keyed.Task;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.gossip.client;
 
 import io.gossip.config.input.OptionRule;
-import io.gossip.keyed.RendezvousHash;
 import io.gossip.member.Member;
+import io.gossip.services.keyed.RendezvousHash;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.gossip.client;
 
 import io.gossip.config.input.OptionRule;
-import io.gossip.keyed.Settings;
+import io.gossip.services.keyed.Settings;
 import org.jspecify.annotations.NullMarked;
 
 /** Options for serving a {@link KeyedService}. Use the same ones on all members. */

@@ -1,6 +1,6 @@
 package io.gossip.client;
 
-import io.gossip.keyed.Task;
+import io.gossip.services.keyed.Task;
 import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;

@@ -1,7 +1,7 @@
 package io.gossip.client;
 
 import io.gossip.bus.StateJson;
-import io.gossip.crdt.LastWriteRegister;
+import io.gossip.core.crdt.LastWriteRegister;
 import io.gossip.member.Bytes;
 import java.util.List;
 import java.util.Map;

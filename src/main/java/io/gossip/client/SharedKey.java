@@ -1,7 +1,7 @@
 package io.gossip.client;
 
-import io.gossip.crdt.Part;
-import io.gossip.crdt.ValueType;
+import io.gossip.core.crdt.Part;
+import io.gossip.core.crdt.ValueType;
 import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;

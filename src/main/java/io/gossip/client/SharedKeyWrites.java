@@ -3,7 +3,7 @@ package io.gossip.client;
 import io.gossip.assembly.LocalMember;
 import io.gossip.assembly.Monitoring;
 import io.gossip.isolation.Contexts;
-import io.gossip.keyed.Arrival;
+import io.gossip.services.keyed.Arrival;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.function.Supplier;

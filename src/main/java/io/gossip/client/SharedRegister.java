@@ -2,8 +2,8 @@ package io.gossip.client;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.StateJson;
-import io.gossip.crdt.LastWriteRegister;
-import io.gossip.crdt.ValueType;
+import io.gossip.core.crdt.LastWriteRegister;
+import io.gossip.core.crdt.ValueType;
 import io.gossip.member.StateEntry;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -1,7 +1,7 @@
 package io.gossip.client;
 
-import io.gossip.crdt.ObservedRemoveSet;
-import io.gossip.crdt.ValueType;
+import io.gossip.core.crdt.ObservedRemoveSet;
+import io.gossip.core.crdt.ValueType;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.util.Set;

@@ -2,9 +2,9 @@ package io.gossip.client;
 
 import io.gossip.assembly.BusRequests;
 import io.gossip.isolation.Contexts;
-import io.gossip.singleton.Candidate;
-import io.gossip.singleton.Grant;
-import io.gossip.singleton.Marker;
+import io.gossip.services.singleton.Candidate;
+import io.gossip.services.singleton.Grant;
+import io.gossip.services.singleton.Marker;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;

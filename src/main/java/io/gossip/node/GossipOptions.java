@@ -1,10 +1,10 @@
 package io.gossip.node;
 
 import io.gossip.config.input.OptionRule;
+import io.gossip.core.wire.TagCodecs;
 import io.gossip.member.Dialect;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.internal.Rule;
-import io.gossip.wire.TagCodecs;
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;

@@ -1,9 +1,9 @@
 package io.gossip.node;
 
 import io.gossip.config.input.OptionRule;
+import io.gossip.core.protocol.Setting;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.internal.Rule;
-import io.gossip.protocol.Setting;
 
 /**
  * Options for handling and observing outages. Unset options use their defaults.

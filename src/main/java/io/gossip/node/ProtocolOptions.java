@@ -1,7 +1,7 @@
 package io.gossip.node;
 
+import io.gossip.core.protocol.Setting;
 import io.gossip.node.internal.Rule;
-import io.gossip.protocol.Setting;
 
 /**
  * Protocol timing options. Unset options take their values from the profile. Each setter validates

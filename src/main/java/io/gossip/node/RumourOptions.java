@@ -1,7 +1,7 @@
 package io.gossip.node;
 
+import io.gossip.core.protocol.Setting;
 import io.gossip.node.internal.Rule;
-import io.gossip.protocol.Setting;
 
 /**
  * Options for spreading updates between gossip intervals. All features are enabled by default and

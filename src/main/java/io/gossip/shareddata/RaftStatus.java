@@ -5,10 +5,10 @@ import static io.gossip.bus.internal.ClusterStatus.list;
 import static io.gossip.bus.internal.ClusterStatus.named;
 
 import io.gossip.bus.internal.VertxNode;
-import io.gossip.raft.Consensus;
-import io.gossip.raft.data.Inventory;
-import io.gossip.raft.leader.ReplicaStatus;
-import io.gossip.raft.model.GroupView;
+import io.gossip.shareddata.raft.Consensus;
+import io.gossip.shareddata.raft.data.Inventory;
+import io.gossip.shareddata.raft.leader.ReplicaStatus;
+import io.gossip.shareddata.raft.model.GroupView;
 import io.gossip.shareddata.replicated.RaftHost;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

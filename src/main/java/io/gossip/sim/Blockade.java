@@ -1,6 +1,6 @@
 package io.gossip.sim;
 
-import io.gossip.protocol.Wakeup;
+import io.gossip.core.protocol.Wakeup;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,11 +1,11 @@
 package io.gossip.sim;
 
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.protocol.Wakeup;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
-import io.gossip.message.Encoded;
-import io.gossip.message.GossipMessage;
-import io.gossip.protocol.Wakeup;
 import java.util.List;
 
 /**

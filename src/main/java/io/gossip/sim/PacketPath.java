@@ -1,9 +1,9 @@
 package io.gossip.sim;
 
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.protocol.Transport;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Encoded;
-import io.gossip.message.GossipMessage;
-import io.gossip.protocol.Transport;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

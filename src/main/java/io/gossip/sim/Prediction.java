@@ -1,7 +1,7 @@
 package io.gossip.sim;
 
-import io.gossip.protocol.Formulas;
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.core.protocol.Formulas;
+import io.gossip.core.protocol.ProtocolConfig;
 
 /**
  * What theory says of a group's behaviour, without running it. Times are in milliseconds.

@@ -1,7 +1,7 @@
 package io.gossip.sim;
 
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.Setting;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.protocol.Setting;
 import java.util.EnumMap;
 import java.util.Map;
 

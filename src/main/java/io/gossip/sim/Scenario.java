@@ -1,6 +1,6 @@
 package io.gossip.sim;
 
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.core.protocol.ProtocolConfig;
 import java.util.List;
 
 /**

@@ -1,18 +1,18 @@
 package io.gossip.sim;
 
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.Watch;
+import io.gossip.core.message.serf.UserEvent;
+import io.gossip.core.peer.PeerEffects;
+import io.gossip.core.protocol.Refusal;
+import io.gossip.core.protocol.Wakeup;
+import io.gossip.core.serf.IncomingQuery;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
 import io.gossip.member.StateEntry;
-import io.gossip.message.Encoded;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.Watch;
-import io.gossip.message.serf.UserEvent;
-import io.gossip.peer.PeerEffects;
-import io.gossip.protocol.Refusal;
-import io.gossip.protocol.Wakeup;
-import io.gossip.serf.IncomingQuery;
 import java.util.List;
 
 /** Carries out what a simulated peer asks for, on virtual time. */

@@ -1,7 +1,7 @@
 package io.gossip.sim;
 
+import io.gossip.core.message.Signer;
 import io.gossip.member.Bytes;
-import io.gossip.message.Signer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;

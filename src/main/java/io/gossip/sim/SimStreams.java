@@ -1,12 +1,12 @@
 package io.gossip.sim;
 
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.protocol.StreamFailure;
+import io.gossip.core.wire.DecodeException;
+import io.gossip.core.wire.StreamCodec;
+import io.gossip.core.wire.StreamReader;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.GossipMessage;
-import io.gossip.protocol.StreamFailure;
-import io.gossip.wire.DecodeException;
-import io.gossip.wire.StreamCodec;
-import io.gossip.wire.StreamReader;
-import io.gossip.wire.WireOptions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package io.gossip.sim;
 
+import io.gossip.core.message.serf.UserEvent;
+import io.gossip.core.serf.IncomingQuery;
 import io.gossip.member.Bytes;
 import io.gossip.member.PartitionNews;
-import io.gossip.message.serf.UserEvent;
-import io.gossip.serf.IncomingQuery;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

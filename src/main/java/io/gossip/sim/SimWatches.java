@@ -1,7 +1,7 @@
 package io.gossip.sim;
 
+import io.gossip.core.message.Watch;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Watch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

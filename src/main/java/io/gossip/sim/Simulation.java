@@ -1,16 +1,16 @@
 package io.gossip.sim;
 
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.Origin;
+import io.gossip.core.message.UserMessage;
+import io.gossip.core.protocol.Identity;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
-import io.gossip.message.Encoded;
-import io.gossip.message.Origin;
-import io.gossip.message.UserMessage;
-import io.gossip.protocol.Identity;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

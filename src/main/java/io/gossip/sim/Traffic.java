@@ -1,6 +1,6 @@
 package io.gossip.sim;
 
-import io.gossip.message.Encoded;
+import io.gossip.core.message.Encoded;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package io.gossip.storage;
 
 import io.gossip.bus.internal.AuditEntry;
 import io.gossip.bus.internal.Disagreement;
-import io.gossip.health.history.HistoryNote;
-import io.gossip.health.history.HistoryStart;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
+import io.gossip.monitoring.health.history.HistoryNote;
+import io.gossip.monitoring.health.history.HistoryStart;
 import io.gossip.storage.store.Batch;
 import io.gossip.storage.store.Identity;
 import io.gossip.storage.store.MemoryStore;

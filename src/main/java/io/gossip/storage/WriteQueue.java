@@ -1,9 +1,9 @@
 package io.gossip.storage;
 
 import io.gossip.bus.internal.Disagreement;
-import io.gossip.health.history.HistoryNote;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
+import io.gossip.monitoring.health.history.HistoryNote;
 import io.gossip.storage.store.Batch;
 import io.gossip.storage.store.Identity;
 import io.gossip.storage.store.PeerRow;

@@ -51,7 +51,7 @@ import io.gossip.member.StateEntry;
 import io.gossip.member.internal.GoExpression;
 import io.gossip.member.internal.LimitExceeded;
 import io.gossip.member.internal.UnknownMember;
-import io.gossip.singleton.Marker;
+import io.gossip.services.singleton.Marker;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

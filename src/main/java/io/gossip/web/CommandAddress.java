@@ -1,7 +1,7 @@
 package io.gossip.web;
 
-import io.gossip.health.AdvisedCommands;
-import io.gossip.health.Health;
+import io.gossip.monitoring.health.AdvisedCommands;
+import io.gossip.monitoring.health.Health;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.LocalMap;
 import org.jspecify.annotations.NullMarked;

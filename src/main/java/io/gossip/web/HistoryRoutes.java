@@ -2,10 +2,10 @@ package io.gossip.web;
 
 import io.gossip.bus.internal.AuditEntry;
 import io.gossip.bus.internal.Film;
-import io.gossip.health.History;
-import io.gossip.health.history.BeforeFilm;
-import io.gossip.health.history.HistoryNote;
 import io.gossip.isolation.Workers;
+import io.gossip.monitoring.health.History;
+import io.gossip.monitoring.health.history.BeforeFilm;
+import io.gossip.monitoring.health.history.HistoryNote;
 import io.gossip.web.api.FilmRoute;
 import io.gossip.web.auth.ActionGuard;
 import io.gossip.web.auth.AuditTrail;

@@ -1,6 +1,6 @@
 package io.gossip.bus;
 
-import io.gossip.wire.Mutator;
+import io.gossip.core.wire.Mutator;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;

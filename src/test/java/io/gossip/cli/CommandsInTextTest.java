@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Manual;
 import io.gossip.cli.common.Numbers;
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.sim.Prediction;
 import java.io.IOException;
 import java.nio.file.Files;

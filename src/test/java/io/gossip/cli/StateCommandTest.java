@@ -3,8 +3,8 @@ package io.gossip.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.health.Health;
-import io.gossip.health.Observation;
+import io.gossip.monitoring.health.Health;
+import io.gossip.monitoring.health.Observation;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
-import io.gossip.keyed.RendezvousHash;
 import io.gossip.member.Dialect;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberDetails;
 import io.gossip.member.MemberState;
+import io.gossip.services.keyed.RendezvousHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gossip.assembly.LocalMember;
 import io.gossip.bus.FailureCode;
-import io.gossip.calls.CallKind;
-import io.gossip.calls.CallSeries.Totals;
 import io.gossip.node.LoopbackPeers;
+import io.gossip.services.calls.CallKind;
+import io.gossip.services.calls.CallSeries.Totals;
 import io.vertx.core.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;

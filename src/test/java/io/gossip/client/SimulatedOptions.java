@@ -1,6 +1,6 @@
 package io.gossip.client;
 
-import io.gossip.keyed.Settings;
+import io.gossip.services.keyed.Settings;
 
 /** Lets a simulation derive its settings from the public options, with their defaults. */
 public final class SimulatedOptions {

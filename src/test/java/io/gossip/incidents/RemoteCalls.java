@@ -1,6 +1,6 @@
 package io.gossip.incidents;
 
-import io.gossip.calls.CallKind;
+import io.gossip.services.calls.CallKind;
 import java.util.List;
 
 /** The classification of the public API's asynchronous methods; see {@link RemoteCallsTest}. */

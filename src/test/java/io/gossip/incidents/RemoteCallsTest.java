@@ -5,10 +5,10 @@ import static java.util.stream.Collectors.toCollection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.calls.CallKind;
 import io.gossip.client.Registration;
 import io.gossip.incidents.RemoteCalls.Covered;
 import io.gossip.incidents.RemoteCalls.Exempt;
+import io.gossip.services.calls.CallKind;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.protocol.Detection;
+import io.gossip.core.protocol.Operations;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.protocol.Spreading;
+import io.gossip.core.state.StateConfig;
 import io.gossip.node.runtime.OptionValues;
-import io.gossip.protocol.Detection;
-import io.gossip.protocol.Operations;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.Spreading;
-import io.gossip.state.StateConfig;
 import io.vertx.core.json.JsonObject;
 import java.util.Base64;
 import java.util.List;

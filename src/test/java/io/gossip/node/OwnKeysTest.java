@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gossip.bus.Schemas;
+import io.gossip.core.peer.ViewKey;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.StateEntry;
 import io.gossip.node.runtime.GossipNode;
-import io.gossip.peer.ViewKey;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;

@@ -2,15 +2,15 @@ package io.gossip.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.UserMessage;
+import io.gossip.core.message.serf.Query;
+import io.gossip.core.wire.PacketCodec;
+import io.gossip.core.wire.SerfCodec;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.interop.LoopbackPorts;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.UserMessage;
-import io.gossip.message.serf.Query;
-import io.gossip.wire.PacketCodec;
-import io.gossip.wire.SerfCodec;
-import io.gossip.wire.WireOptions;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

@@ -1,9 +1,9 @@
 package io.gossip.procedures;
 
 import io.gossip.member.Bytes;
-import io.gossip.raft.data.Backup;
-import io.gossip.raft.model.Operation;
 import io.gossip.shareddata.encoding.Values;
+import io.gossip.shareddata.raft.data.Backup;
+import io.gossip.shareddata.raft.model.Operation;
 import io.gossip.shareddata.replicated.SnapshotFormat;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;

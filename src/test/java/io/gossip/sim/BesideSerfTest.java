@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
 import io.gossip.bench.Samples;
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.core.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.protocol.queue.Lanes;
 import io.gossip.member.Bytes;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.queue.Lanes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

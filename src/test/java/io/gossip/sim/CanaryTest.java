@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
-import io.gossip.message.Notice;
-import io.gossip.protocol.Operations;
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.core.message.Notice;
+import io.gossip.core.protocol.Operations;
+import io.gossip.core.protocol.ProtocolConfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

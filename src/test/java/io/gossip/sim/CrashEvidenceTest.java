@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.LongSimulation;
 import io.gossip.Seeds;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

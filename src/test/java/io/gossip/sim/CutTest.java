@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.IndirectPing;
+import io.gossip.core.protocol.Formulas;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
-import io.gossip.message.Encoded;
-import io.gossip.message.IndirectPing;
-import io.gossip.protocol.Formulas;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;

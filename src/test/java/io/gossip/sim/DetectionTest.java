@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;

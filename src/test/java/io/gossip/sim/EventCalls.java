@@ -3,10 +3,10 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.message.serf.UserEvent;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
-import io.gossip.message.serf.UserEvent;
 import io.gossip.sim.Life.Absence;
 import java.util.HashMap;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.Spreading;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.protocol.Spreading;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,9 +2,9 @@ package io.gossip.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.core.message.serf.UserEvent;
+import io.gossip.core.protocol.Lane;
 import io.gossip.member.Bytes;
-import io.gossip.message.serf.UserEvent;
-import io.gossip.protocol.Lane;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.protocol.Detection;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.Evidence.Outcome;
 import io.gossip.member.Evidence.Way;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.protocol.Detection;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.gossip.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.internal.Problem;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

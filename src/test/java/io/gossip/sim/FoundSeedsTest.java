@@ -5,7 +5,7 @@ import static io.gossip.member.MemberState.LEFT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.core.protocol.ProtocolConfig;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -1,8 +1,8 @@
 package io.gossip.sim;
 
-import io.gossip.health.Incident.Outcome;
-import io.gossip.health.Step.Kind;
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.monitoring.health.Incident.Outcome;
+import io.gossip.monitoring.health.Step.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

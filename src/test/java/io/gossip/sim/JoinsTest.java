@@ -2,8 +2,8 @@ package io.gossip.sim;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.Dialect;
-import io.gossip.protocol.ProtocolConfig;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.Ping;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Encoded;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.Ping;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

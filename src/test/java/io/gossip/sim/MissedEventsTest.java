@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.message.serf.EventId;
+import io.gossip.core.message.serf.UserEvent;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.wire.SerfCodec;
 import io.gossip.member.Bytes;
 import io.gossip.member.internal.Problem;
-import io.gossip.message.serf.EventId;
-import io.gossip.message.serf.UserEvent;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.wire.SerfCodec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.protocol.Detection;
+import io.gossip.core.protocol.Operations;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.PartitionNews;
-import io.gossip.protocol.Detection;
-import io.gossip.protocol.Operations;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,15 +2,15 @@ package io.gossip.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.core.message.PushPull;
+import io.gossip.core.message.serf.EventId;
+import io.gossip.core.message.serf.SerfPushPull;
+import io.gossip.core.message.serf.SerfPushPull.Event;
+import io.gossip.core.message.serf.SerfPushPull.Slot;
+import io.gossip.core.message.serf.UserEvent;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.wire.SerfCodec;
 import io.gossip.member.Bytes;
-import io.gossip.message.PushPull;
-import io.gossip.message.serf.EventId;
-import io.gossip.message.serf.SerfPushPull;
-import io.gossip.message.serf.SerfPushPull.Event;
-import io.gossip.message.serf.SerfPushPull.Slot;
-import io.gossip.message.serf.UserEvent;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.wire.SerfCodec;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

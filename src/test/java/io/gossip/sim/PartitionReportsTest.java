@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberState;
 import io.gossip.member.PartitionNews;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Consumer;

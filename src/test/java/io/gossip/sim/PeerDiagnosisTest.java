@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.message.Announcement.Digest;
+import io.gossip.core.peer.ViewAgreement;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Announcement.Digest;
-import io.gossip.peer.ViewAgreement;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

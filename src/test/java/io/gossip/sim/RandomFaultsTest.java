@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.gossip.LongSimulation;
 import io.gossip.Seeds;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.Dialect;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

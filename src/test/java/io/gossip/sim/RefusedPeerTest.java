@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.message.Dead;
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.Suspect;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.protocol.Setting;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
-import io.gossip.message.Dead;
-import io.gossip.message.Encoded;
-import io.gossip.message.Suspect;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

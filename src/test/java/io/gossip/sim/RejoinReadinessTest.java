@@ -3,7 +3,7 @@ package io.gossip.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.Seeds;
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.core.protocol.ProtocolConfig;
 import org.junit.jupiter.api.Test;
 
 /** A member that returns after a leave is ready at once, although it already lists its seeds. */

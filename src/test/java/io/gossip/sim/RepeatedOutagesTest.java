@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.protocol.Setting;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.Setting;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
 import io.gossip.member.internal.Problem;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.LongSimulation;
 import io.gossip.Seeds;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
 import io.gossip.member.internal.Condition;
 import io.gossip.member.internal.Problem;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

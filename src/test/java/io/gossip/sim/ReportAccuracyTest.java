@@ -3,9 +3,9 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.message.Announcement.Digest;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.PartitionNews;
-import io.gossip.message.Announcement.Digest;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberState;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

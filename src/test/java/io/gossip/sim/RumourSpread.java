@@ -1,7 +1,7 @@
 package io.gossip.sim;
 
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.Bytes;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.Spreading;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.protocol.Spreading;
 import io.gossip.sim.RumourSpread.Result;
 import io.gossip.sim.RumourSpread.Trial;
 import java.util.Arrays;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.message.Encoded;
+import io.gossip.core.protocol.Detection;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Encoded;
-import io.gossip.protocol.Detection;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

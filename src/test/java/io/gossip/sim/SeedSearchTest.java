@@ -3,8 +3,8 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberAddress;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.gossip.sim;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.core.protocol.ProtocolConfig;
 
 /** The common starting point of simulator tests. */
 final class SimFixture {

@@ -1,9 +1,9 @@
 package io.gossip.sim;
 
-import io.gossip.crdt.LastWriteRegister;
-import io.gossip.crdt.ObservedRemoveSet;
-import io.gossip.crdt.Part;
-import io.gossip.crdt.ValueType;
+import io.gossip.core.crdt.LastWriteRegister;
+import io.gossip.core.crdt.ObservedRemoveSet;
+import io.gossip.core.crdt.Part;
+import io.gossip.core.crdt.ValueType;
 import java.util.Set;
 
 /** The registers and sets of a simulated peer. It reads and writes them as the client does. */

@@ -1,12 +1,12 @@
 package io.gossip.sim;
 
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.peer.PacketRoutes;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.protocol.Transport;
+import io.gossip.core.wire.MessageCodec;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Encoded;
-import io.gossip.message.GossipMessage;
-import io.gossip.peer.PacketRoutes;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.Transport;
-import io.gossip.wire.MessageCodec;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.gossip.sim;
 
+import io.gossip.core.peer.PacketRoutes;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
-import io.gossip.peer.PacketRoutes;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.gossip.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.Bytes;
-import io.gossip.protocol.ProtocolConfig;
 import org.junit.jupiter.api.Test;
 
 class SmallGroupTest {

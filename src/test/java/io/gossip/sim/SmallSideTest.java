@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
 import io.gossip.bench.Samples;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberState;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;

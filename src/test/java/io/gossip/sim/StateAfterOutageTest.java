@@ -3,8 +3,8 @@ package io.gossip.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.Seeds;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberState;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package io.gossip.sim;
 
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

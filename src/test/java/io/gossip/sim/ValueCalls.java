@@ -2,8 +2,8 @@ package io.gossip.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.crdt.LastWriteRegister.Write;
-import io.gossip.keyed.Arrival;
+import io.gossip.core.crdt.LastWriteRegister.Write;
+import io.gossip.services.keyed.Arrival;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

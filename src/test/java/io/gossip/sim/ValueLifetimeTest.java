@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.LongSimulation;
 import io.gossip.Seeds;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.internal.PeerProblems;
 import io.gossip.member.internal.Problem;
-import io.gossip.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
+import io.gossip.core.peer.ViewKey;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberState;
-import io.gossip.peer.ViewKey;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.gossip.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.Seeds;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.Bytes;
-import io.gossip.protocol.ProtocolConfig;
 import org.junit.jupiter.api.Test;
 
 /** User events that are on their way change the digest, but are no different view. */

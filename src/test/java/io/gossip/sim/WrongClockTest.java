@@ -3,9 +3,9 @@ package io.gossip.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.serf.Question;
 import io.gossip.member.Bytes;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.serf.Question;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

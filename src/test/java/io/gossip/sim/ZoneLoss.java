@@ -1,9 +1,9 @@
 package io.gossip.sim;
 
-import io.gossip.keyed.FailureSchedule;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.services.keyed.FailureSchedule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.gossip.stack;
 
 import io.gossip.member.MemberState;
-import io.gossip.raft.SimulatedDisk;
+import io.gossip.shareddata.raft.SimulatedDisk;
 import io.gossip.sim.Conditions;
 import io.gossip.stack.Faults.Fault;
 import io.gossip.stack.Faults.Kind;

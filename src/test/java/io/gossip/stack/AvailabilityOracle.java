@@ -1,8 +1,8 @@
 package io.gossip.stack;
 
 import io.gossip.bus.internal.DataProblems;
-import io.gossip.health.Finding;
-import io.gossip.health.Severity;
+import io.gossip.monitoring.health.Finding;
+import io.gossip.monitoring.health.Severity;
 import io.gossip.stack.Faults.Fault;
 import io.gossip.stack.Faults.Kind;
 import java.util.List;

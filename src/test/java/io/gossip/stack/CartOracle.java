@@ -1,8 +1,8 @@
 package io.gossip.stack;
 
 import io.gossip.client.KeyedOptions;
-import io.gossip.keyed.Result;
-import io.gossip.keyed.Task;
+import io.gossip.services.keyed.Result;
+import io.gossip.services.keyed.Task;
 import io.gossip.stack.Carts.Cart;
 import io.gossip.stack.Carts.Request;
 import io.gossip.stack.Faults.Kind;

@@ -1,7 +1,7 @@
 package io.gossip.stack;
 
 import io.gossip.bus.internal.VertxNode;
-import io.gossip.raft.SimulatedDisk;
+import io.gossip.shareddata.raft.SimulatedDisk;
 import io.gossip.sim.Profiles;
 import io.gossip.sim.SimulatedHosts;
 import io.gossip.sim.VirtualTime;

@@ -1,6 +1,6 @@
 package io.gossip.stack;
 
-import io.gossip.raft.Consensus;
+import io.gossip.shareddata.raft.Consensus;
 import io.gossip.sim.Conditions;
 import io.gossip.stack.Faults.Kind;
 import java.util.ArrayList;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
 import io.gossip.bus.internal.LeadRequest;
-import io.gossip.health.Severity;
-import io.gossip.keyed.Result;
-import io.gossip.keyed.Settings;
 import io.gossip.member.Bytes;
+import io.gossip.monitoring.health.Severity;
+import io.gossip.services.keyed.Result;
+import io.gossip.services.keyed.Settings;
 import io.gossip.stack.Setup.Backend;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Lock;

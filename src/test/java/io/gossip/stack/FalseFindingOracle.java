@@ -1,7 +1,7 @@
 package io.gossip.stack;
 
-import io.gossip.health.Finding;
-import io.gossip.health.Severity;
+import io.gossip.monitoring.health.Finding;
+import io.gossip.monitoring.health.Severity;
 import io.gossip.stack.Faults.Fault;
 import io.gossip.stack.Faults.Kind;
 import java.util.HashMap;

@@ -2,6 +2,7 @@ package io.gossip.stack;
 
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.internal.TransientKeys;
+import io.gossip.core.peer.Peer;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
@@ -9,7 +10,6 @@ import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.node.runtime.NodeListener;
-import io.gossip.peer.Peer;
 import io.gossip.sim.SimPeer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,8 +1,8 @@
 package io.gossip.stack;
 
-import io.gossip.raft.Consensus;
-import io.gossip.raft.model.Group;
-import io.gossip.raft.model.GroupView;
+import io.gossip.shareddata.raft.Consensus;
+import io.gossip.shareddata.raft.model.Group;
+import io.gossip.shareddata.raft.model.GroupView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -3,9 +3,9 @@ package io.gossip.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.LongSimulation;
-import io.gossip.health.Finding;
-import io.gossip.health.Health;
-import io.gossip.health.Severity;
+import io.gossip.monitoring.health.Finding;
+import io.gossip.monitoring.health.Health;
+import io.gossip.monitoring.health.Severity;
 import io.gossip.stack.Setup.Backend;
 import java.util.ArrayList;
 import java.util.Collection;

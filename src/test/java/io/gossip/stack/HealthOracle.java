@@ -1,9 +1,9 @@
 package io.gossip.stack;
 
-import io.gossip.health.Severity;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
+import io.gossip.monitoring.health.Severity;
 import io.gossip.stack.Calls.Call;
 import java.util.LinkedHashMap;
 import java.util.List;

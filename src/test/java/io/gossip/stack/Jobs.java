@@ -2,8 +2,8 @@ package io.gossip.stack;
 
 import io.gossip.client.SingletonOptions;
 import io.gossip.member.MemberState;
-import io.gossip.singleton.Candidate;
-import io.gossip.singleton.Grant;
+import io.gossip.services.singleton.Candidate;
+import io.gossip.services.singleton.Grant;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;

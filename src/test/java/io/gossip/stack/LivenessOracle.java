@@ -1,12 +1,12 @@
 package io.gossip.stack;
 
 import io.gossip.bus.internal.DataProblems;
-import io.gossip.health.Finding;
-import io.gossip.health.Health;
-import io.gossip.health.Severity;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
 import io.gossip.member.internal.Condition;
+import io.gossip.monitoring.health.Finding;
+import io.gossip.monitoring.health.Health;
+import io.gossip.monitoring.health.Severity;
 import io.gossip.stack.Calls.Call;
 import io.gossip.stack.Faults.Fault;
 import io.vertx.core.json.JsonArray;

@@ -1,6 +1,6 @@
 package io.gossip.stack;
 
-import io.gossip.raft.SimulatedDisk;
+import io.gossip.shareddata.raft.SimulatedDisk;
 import io.gossip.sim.SimPeer;
 import java.util.ArrayList;
 import java.util.List;

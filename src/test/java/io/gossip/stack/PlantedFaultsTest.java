@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
-import io.gossip.raft.Consensus;
+import io.gossip.shareddata.raft.Consensus;
 import io.gossip.stack.Setup.Backend;
 import java.io.IOException;
 import java.net.URL;
@@ -38,7 +38,7 @@ class PlantedFaultsTest {
   @Test
   void removedAutomaticRecovery() throws Exception {
     plant(
-        "raft/rules/GroupRules",
+        "shareddata/raft/rules/GroupRules",
         "(automatic(known) && (voters.ended() || voters.overdue()))",
         "false");
     assertReports(
@@ -49,15 +49,21 @@ class PlantedFaultsTest {
 
   @Test
   void aWriteAcknowledgedByTooFewCopies() throws Exception {
-    plant("raft/leader/Membership", "odd(Math.min(maxVoters, staying.size() + away))", "1");
-    plant("raft/Bootstrap", "Membership.odd(Math.min(settings.voters(), eligible.size()))", "1");
+    plant(
+        "shareddata/raft/leader/Membership",
+        "odd(Math.min(maxVoters, staying.size() + away))",
+        "1");
+    plant(
+        "shareddata/raft/Bootstrap",
+        "Membership.odd(Math.min(settings.voters(), eligible.size()))",
+        "1");
     // Learners have nearly every write too, so drawn accidents rarely hit the only copy.
     assertReports(Scenario.HOST_IS_CUT_OFF_AND_THEN_LOST);
   }
 
   @Test
   void aRepeatedBatchThatRunsAgain() throws Exception {
-    plant("keyed/Channel", "number > receivedBatches", "true");
+    plant("services/keyed/Channel", "number > receivedBatches", "true");
     assertReports(Rule.AT_MOST_ONCE, 2, run -> run.setup.servers() > 1);
   }
 
@@ -72,32 +78,35 @@ class PlantedFaultsTest {
 
   @Test
   void aKeyThatIsLoadedWithoutAHandover() throws Exception {
-    plant("keyed/Handover", "peer.participates() && !peer.cleared)", "false)");
+    plant("services/keyed/Handover", "peer.participates() && !peer.cleared)", "false)");
     assertReports(Rule.ONE_INSTANCE, 2, run -> run.selfHealing && run.setup.servers() > 1);
   }
 
   @Test
   void aMissedSuspicionThatCountsAsACrash() throws Exception {
-    plant("keyed/KeyedMembership", "evidence().refused()", "evidence().accusation().isEmpty()");
+    plant(
+        "services/keyed/KeyedMembership",
+        "evidence().refused()",
+        "evidence().accusation().isEmpty()");
     assertReports(Scenario.MISSED_SUSPICION);
   }
 
   @Test
   void aJoinThatTrustsStoredFailures() throws Exception {
-    plant("protocol/sync/DisputedMembers", "!names.isEmpty()", "false");
+    plant("core/protocol/sync/DisputedMembers", "!names.isEmpty()", "false");
     plantNoRepairAfterAnOutage();
     assertReports(Scenario.RESTART_WITH_THE_FAILURES_OF_A_PARTITION);
   }
 
   @Test
   void instancesThatOutliveAMerge() throws Exception {
-    plant("keyed/Fencing", "!read.succeeds(roster)", "false");
+    plant("services/keyed/Fencing", "!read.succeeds(roster)", "false");
     assertReports(Scenario.GROUP_WITH_HIGHER_TOKENS_IS_MERGED);
   }
 
   @Test
   void aJoinThatTrustsAnotherNewPeer() throws Exception {
-    plant("peer/StateCatchUp", "!widen(now, from, out)", "true");
+    plant("core/peer/StateCatchUp", "!widen(now, from, out)", "true");
     assertReports(Scenario.PODS_START_TOGETHER_ON_A_LOSSY_NETWORK);
   }
 
@@ -109,20 +118,23 @@ class PlantedFaultsTest {
 
   @Test
   void savesThatWaitForSilentClients() throws Exception {
-    plant("keyed/Takeovers", "wait.lacksAnswers(now)", "wait.delaysTakeovers()");
+    plant("services/keyed/Takeovers", "wait.lacksAnswers(now)", "wait.delaysTakeovers()");
     assertReports(Scenario.CLIENTS_GO_SILENT);
   }
 
   @Test
   void aStopThatWaitsBeyondItsGracePeriod() throws Exception {
-    plant("keyed/Takeovers", "stoppingSince > now - STOP_MILLIS &&", "stoppingSince != NEVER ||");
+    plant(
+        "services/keyed/Takeovers",
+        "stoppingSince > now - STOP_MILLIS &&",
+        "stoppingSince != NEVER ||");
     assertReports(Scenario.STOP_IN_A_CUT);
   }
 
   @Test
   void oneQueueForAllTimers() throws Exception {
     plant(
-        "keyed/Timers",
+        "services/keyed/Timers",
         "LastRun lastRun) {}",
         "LastRun lastRun) { Kind { code = \"\"; lastRun = null; } }");
     assertReports(Scenario.SLOW_TIMERS);
@@ -130,25 +142,25 @@ class PlantedFaultsTest {
 
   @Test
   void aMandateThatNeverLapses() throws Exception {
-    plant("singleton/Election", "LEASE_MILLIS = 3_000", "LEASE_MILLIS = 3_000_000");
+    plant("services/singleton/Election", "LEASE_MILLIS = 3_000", "LEASE_MILLIS = 3_000_000");
     assertReports(Rule.ONE_INSTANCE, 10, run -> run.setup.raft() && run.setup.servers() >= 3);
   }
 
   @Test
   void healthThatIgnoresFailingCalls() throws Exception {
-    plant("calls/CallSeries", "FAILING_MILLIS = 3_000", "FAILING_MILLIS = 3_000_000");
+    plant("services/calls/CallSeries", "FAILING_MILLIS = 3_000", "FAILING_MILLIS = 3_000_000");
     assertReports(Rule.HEALTH_SHOWS_DATA, 39, run -> run.setup.backend() == Backend.DATABASE);
   }
 
   @Test
   void healthThatReportsFailingCallsLate() throws Exception {
-    plant("calls/CallSeries", "FAILING_MILLIS = 3_000", "FAILING_MILLIS = 12_000");
+    plant("services/calls/CallSeries", "FAILING_MILLIS = 3_000", "FAILING_MILLIS = 12_000");
     assertReports(Rule.HEALTH_SHOWS_DATA, 39, run -> run.setup.backend() == Backend.DATABASE);
   }
 
   @Test
   void anOutageThatIsOnlyAWarning() throws Exception {
-    plant("calls/CallSeries", "failedAt - succeededAt >= FAILING_MILLIS", "false");
+    plant("services/calls/CallSeries", "failedAt - succeededAt >= FAILING_MILLIS", "false");
     assertReports(Rule.HEALTH_SHOWS_OUTAGE, 39, run -> run.setup.backend() == Backend.DATABASE);
   }
 
@@ -163,13 +175,19 @@ class PlantedFaultsTest {
 
   @Test
   void aHandoverThatMissesItsEnd() throws Exception {
-    plant("raft/Handover", "view == null || action == Simple.CLOSE", "view == null || lastNode");
+    plant(
+        "shareddata/raft/Handover",
+        "view == null || action == Simple.CLOSE",
+        "view == null || lastNode");
     assertReports(Rule.HANDOVER_ENDS, 10, run -> run.setup.backend() == Backend.MEMORY);
   }
 
   @Test
   void callsThatTakeNoDetour() throws Exception {
-    plant("raft/message/Routes", "send(node, expect(node, PING_MILLIS),", "send(node, DIRECT,");
+    plant(
+        "shareddata/raft/message/Routes",
+        "send(node, expect(node, PING_MILLIS),",
+        "send(node, DIRECT,");
     assertReports(
         Rule.FAULT_TOLERATED,
         58,
@@ -190,13 +208,13 @@ class PlantedFaultsTest {
         "NODE_IS_KILLED_BEFORE_ITS_NETWORK_COMES_UP"
       })
   void silentSeedsThatCountAsAbsent(Scenario scenario) throws Exception {
-    plant("keyed/SeedSearch", "!reason.isEmpty()", "false");
+    plant("services/keyed/SeedSearch", "!reason.isEmpty()", "false");
     assertReports(scenario);
   }
 
   @Test
   void failuresThatOutliveAReturn() throws Exception {
-    plant("calls/CallSeries", "latestFailedStart < outdatedBefore", "false");
+    plant("services/calls/CallSeries", "latestFailedStart < outdatedBefore", "false");
     plant("node/stats/CatchUpRule", "began <= absentSince(member)", "true");
     assertReports(Scenario.EACH_NODE_RETURNS_FROM_A_CUT);
   }
@@ -212,14 +230,14 @@ class PlantedFaultsTest {
 
   @Test
   void aMinorityThatCreatesARaftGroup() throws Exception {
-    plant("raft/Bootstrap", "minority().isPresent()", "false");
+    plant("shareddata/raft/Bootstrap", "minority().isPresent()", "false");
     assertReports(Scenario.FIRST_LOOKUP_OF_A_NODE_FAILS);
   }
 
   @Test
   void aSearchThatEndsAtTheFirstMember() throws Exception {
     plant(
-        "protocol/sync/ClusterSearch",
+        "core/protocol/sync/ClusterSearch",
         "self.waitOver() || !joined() || previous.foundAgain()",
         "true");
     assertReports(Scenario.TWO_NEW_SERVERS_REACH_ONLY_EACH_OTHER);
@@ -236,32 +254,32 @@ class PlantedFaultsTest {
 
   @Test
   void aLoneSeedThatCountsAsAnotherCluster() throws Exception {
-    plant("protocol/sync/PreviousCluster", ">= 2", ">= 1");
+    plant("core/protocol/sync/PreviousCluster", ">= 2", ">= 1");
     assertReports(Scenario.SEEDS_ARE_REPLACED);
   }
 
   @Test
   void aWaitForSeedsThatRefuse() throws Exception {
-    plant("protocol/sync/SeedOutcomes", "why == StreamFailure.REFUSED", "false");
+    plant("core/protocol/sync/SeedOutcomes", "why == StreamFailure.REFUSED", "false");
     assertReports(Scenario.ONLY_SEED_REFUSES);
   }
 
   @Test
   void aMajorityThatDropsUnnamedKeys() throws Exception {
-    plant("keyed/KeyedEndpoint", " && takeovers.wasAbsent(now)", "");
+    plant("services/keyed/KeyedEndpoint", " && takeovers.wasAbsent(now)", "");
     assertReports(Scenario.STOP_IN_A_LONG_CUT);
   }
 
   @Test
   void aReturnWithoutACatchUp() throws Exception {
-    plant("peer/SharedState", "catchUp.changed(now, change);", "");
+    plant("core/peer/SharedState", "catchUp.changed(now, change);", "");
     plantNoRepairAfterAnOutage();
     assertReports(Scenario.SINGLETON_RETURNS_FROM_A_CUT);
   }
 
   @Test
   void aSeedThatIsFoundOnlyAfterTheBackoff() throws Exception {
-    plant("protocol/dispatch/Rules", "rejoiner.pingSeeds(out);", "");
+    plant("core/protocol/dispatch/Rules", "rejoiner.pingSeeds(out);", "");
     assertReports(Scenario.ONLY_SEED_RESTARTS);
   }
 
@@ -315,7 +333,7 @@ class PlantedFaultsTest {
   /** That repair hides the faults of a returning member. */
   private void plantNoRepairAfterAnOutage() throws IOException {
     String update = "void update(long now, Door out) {";
-    plant("peer/MissedWrites", update, update + "if (true) return;");
+    plant("core/peer/MissedWrites", update, update + "if (true) return;");
   }
 
   private static Path sourceOf(String type) {

@@ -1,6 +1,6 @@
 package io.gossip.stack;
 
-import io.gossip.peer.PacketRoutes;
+import io.gossip.core.peer.PacketRoutes;
 import java.util.List;
 import java.util.Random;
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.LongSimulation;
 import io.gossip.bus.SharedDataConflict;
 import io.gossip.bus.internal.KeyedRosters;
-import io.gossip.raft.model.Group;
+import io.gossip.shareddata.raft.model.Group;
 import io.gossip.stack.Setup.Backend;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.LongSimulation;
 import io.gossip.bus.internal.SingletonMarker;
-import io.gossip.singleton.OverlapEvidence.Overlap;
+import io.gossip.services.singleton.OverlapEvidence.Overlap;
 import io.gossip.stack.Setup.Backend;
 import java.util.List;
 import java.util.Random;

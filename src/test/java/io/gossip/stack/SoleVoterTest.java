@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.LongSimulation;
-import io.gossip.raft.model.GroupView;
+import io.gossip.shareddata.raft.model.GroupView;
 import io.gossip.shareddata.replicated.RaftHost;
 import io.gossip.stack.Setup.Backend;
 import io.vertx.core.shareddata.Counter;

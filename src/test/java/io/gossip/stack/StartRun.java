@@ -1,8 +1,8 @@
 package io.gossip.stack;
 
-import io.gossip.health.Health;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
+import io.gossip.monitoring.health.Health;
 import io.gossip.sim.Conditions;
 import io.gossip.stack.Setup.Backend;
 import io.gossip.stack.Setup.Entry;

@@ -1,17 +1,17 @@
 package io.gossip.stack;
 
-import io.gossip.health.Health;
-import io.gossip.health.Severity;
 import io.gossip.member.Bytes;
-import io.gossip.raft.Consensus;
-import io.gossip.raft.SimulatedDisk;
-import io.gossip.raft.data.AllEntries;
-import io.gossip.raft.data.Backup;
-import io.gossip.raft.data.DataCopy;
-import io.gossip.raft.model.Operation;
-import io.gossip.raft.store.Storage;
-import io.gossip.raft.store.StoredReplica;
+import io.gossip.monitoring.health.Health;
+import io.gossip.monitoring.health.Severity;
 import io.gossip.shareddata.encoding.Values;
+import io.gossip.shareddata.raft.Consensus;
+import io.gossip.shareddata.raft.SimulatedDisk;
+import io.gossip.shareddata.raft.data.AllEntries;
+import io.gossip.shareddata.raft.data.Backup;
+import io.gossip.shareddata.raft.data.DataCopy;
+import io.gossip.shareddata.raft.model.Operation;
+import io.gossip.shareddata.raft.store.Storage;
+import io.gossip.shareddata.raft.store.StoredReplica;
 import io.gossip.stack.Copies.Write;
 import io.vertx.core.Future;
 import java.util.Collections;

@@ -3,7 +3,7 @@ package io.gossip.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.bus.internal.Disagreement;
-import io.gossip.health.history.HistoryNote;
+import io.gossip.monitoring.health.history.HistoryNote;
 import io.gossip.storage.store.Batch;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import io.gossip.bus.internal.Addresses;
 import io.gossip.bus.internal.LocalBus;
-import io.gossip.health.history.HistoryNote;
+import io.gossip.monitoring.health.history.HistoryNote;
 import io.gossip.node.Waiting;
 import io.gossip.storage.sqlite.IntegrityCheck;
 import io.gossip.storage.sqlite.SqliteFile;

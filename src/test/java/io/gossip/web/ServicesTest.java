@@ -13,7 +13,7 @@ import io.gossip.client.SingletonDeployment;
 import io.gossip.integration.cluster.GossipClusterManager;
 import io.gossip.integration.cluster.Managers;
 import io.gossip.integration.metrics.GossipMetrics;
-import io.gossip.metrics.MetricValue;
+import io.gossip.monitoring.metrics.MetricValue;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;

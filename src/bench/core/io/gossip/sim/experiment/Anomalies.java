@@ -1,8 +1,8 @@
 package io.gossip.sim.experiment;
 
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
-import io.gossip.protocol.ProtocolConfig;
 import io.gossip.sim.Observer;
 import io.gossip.sim.SimPeer;
 import io.gossip.sim.Simulation;

@@ -1,7 +1,7 @@
 package io.gossip.sim.experiment;
 
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.Dialect;
-import io.gossip.protocol.ProtocolConfig;
 import io.gossip.sim.Conditions;
 import io.gossip.sim.SimPeer;
 import io.gossip.sim.Simulation;

@@ -1,11 +1,11 @@
 package io.gossip.sim.experiment;
 
+import io.gossip.core.message.Ack;
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.Ping;
+import io.gossip.core.protocol.Wakeup;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Ack;
-import io.gossip.message.Encoded;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.Ping;
-import io.gossip.protocol.Wakeup;
 import io.gossip.sim.Observer;
 import io.gossip.sim.SimPeer;
 import io.gossip.sim.Simulation;

@@ -1,6 +1,6 @@
 package io.gossip.sim.experiment;
 
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.core.protocol.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

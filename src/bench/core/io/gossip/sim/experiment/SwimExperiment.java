@@ -1,7 +1,7 @@
 package io.gossip.sim.experiment;
 
-import io.gossip.protocol.Lifeguard;
-import io.gossip.protocol.ProtocolConfig;
+import io.gossip.core.protocol.Lifeguard;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.sim.Conditions;
 import io.gossip.sim.Simulation;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.gossip.sim.experiment;
 
+import io.gossip.core.message.Alive;
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.Wave;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
-import io.gossip.message.Alive;
-import io.gossip.message.Encoded;
-import io.gossip.message.Wave;
-import io.gossip.protocol.ProtocolConfig;
 import io.gossip.sim.Observer;
 import io.gossip.sim.SimPeer;
 import io.gossip.sim.Simulation;

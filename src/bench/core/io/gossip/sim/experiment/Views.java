@@ -1,9 +1,9 @@
 package io.gossip.sim.experiment;
 
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
-import io.gossip.protocol.ProtocolConfig;
 import io.gossip.sim.Conditions;
 import io.gossip.sim.Observer;
 import io.gossip.sim.SimPeer;

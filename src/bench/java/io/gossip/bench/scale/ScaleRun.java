@@ -1,8 +1,8 @@
 package io.gossip.bench.scale;
 
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
-import io.gossip.protocol.ProtocolConfig;
 import io.gossip.sim.Conditions;
 import io.gossip.sim.Observer;
 import io.gossip.sim.SimPeer;

@@ -1,11 +1,11 @@
 package io.gossip.bus.internal;
 
 import io.gossip.assembly.MemberCalls;
-import io.gossip.keyed.RendezvousHash;
-import io.gossip.keyed.Settings;
-import io.gossip.keyed.Status;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
+import io.gossip.services.keyed.RendezvousHash;
+import io.gossip.services.keyed.Settings;
+import io.gossip.services.keyed.Status;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.gossip.bus.internal;
 
 import io.gossip.isolation.UserJson;
-import io.gossip.keyed.Settings;
 import io.gossip.member.Bytes;
 import io.gossip.member.internal.LimitExceeded;
+import io.gossip.services.keyed.Settings;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBus;

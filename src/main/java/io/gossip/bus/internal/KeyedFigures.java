@@ -1,7 +1,7 @@
 package io.gossip.bus.internal;
 
-import io.gossip.keyed.Activity;
-import io.gossip.keyed.Activity.Figure;
+import io.gossip.services.keyed.Activity;
+import io.gossip.services.keyed.Activity.Figure;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.gossip.bus.internal;
 
-import io.gossip.keyed.Roster;
-import io.gossip.keyed.Status;
+import io.gossip.services.keyed.Roster;
+import io.gossip.services.keyed.Status;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.gossip.bus.internal;
 
-import io.gossip.singleton.OverlapEvidence;
-import io.gossip.singleton.OverlapEvidence.Outlived;
-import io.gossip.singleton.OverlapEvidence.Overlap;
+import io.gossip.services.singleton.OverlapEvidence;
+import io.gossip.services.singleton.OverlapEvidence.Outlived;
+import io.gossip.services.singleton.OverlapEvidence.Overlap;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.gossip.isolation.JsonFormat;
 import io.gossip.isolation.UserJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
-import io.gossip.singleton.Election;
+import io.gossip.services.singleton.Election;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,7 +1,7 @@
 package io.gossip.cli.debug;
 
 import io.gossip.config.input.OptionRule;
-import io.gossip.health.history.HistoryNote;
+import io.gossip.monitoring.health.history.HistoryNote;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.gossip.cli.doctor;
 
-import io.gossip.health.Finding;
-import io.gossip.health.Severity;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.internal.SomeNames;
+import io.gossip.monitoring.health.Finding;
+import io.gossip.monitoring.health.Severity;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

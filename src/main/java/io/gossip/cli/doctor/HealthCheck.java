@@ -1,9 +1,9 @@
 package io.gossip.cli.doctor;
 
-import io.gossip.health.Health;
-import io.gossip.health.Observation;
-import io.gossip.health.Severity;
 import io.gossip.member.Member;
+import io.gossip.monitoring.health.Health;
+import io.gossip.monitoring.health.Observation;
+import io.gossip.monitoring.health.Severity;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
@@ -23,7 +23,7 @@ final class HealthCheck {
     if (health.findings().isEmpty()) {
       findings.ok(CHECK, health.headline());
     }
-    for (io.gossip.health.Finding finding : health.findings()) {
+    for (io.gossip.monitoring.health.Finding finding : health.findings()) {
       if (EventBusCheck.covers(finding)) {
         continue;
       }

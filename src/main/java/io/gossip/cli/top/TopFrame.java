@@ -1,8 +1,8 @@
 package io.gossip.cli.top;
 
 import io.gossip.cli.common.MemberTable;
-import io.gossip.health.Finding;
 import io.gossip.member.internal.Printable;
+import io.gossip.monitoring.health.Finding;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.ZoneOffset;

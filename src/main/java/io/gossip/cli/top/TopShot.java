@@ -1,8 +1,8 @@
 package io.gossip.cli.top;
 
-import io.gossip.health.Health;
-import io.gossip.health.Observation;
 import io.gossip.member.internal.Printable;
+import io.gossip.monitoring.health.Health;
+import io.gossip.monitoring.health.Observation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -30,7 +30,7 @@ public final class GossipClusterOptions {
   public static final int DEFAULT_DRAIN_MILLIS = 2_000;
   public static final int DEFAULT_MAX_AVOIDED_PERCENT = 50;
   public static final int DEFAULT_TAKEOVER_DELAY_MILLIS =
-      (int) io.gossip.keyed.Settings.DEFAULT_TAKEOVER_DELAY_MILLIS;
+      (int) io.gossip.services.keyed.Settings.DEFAULT_TAKEOVER_DELAY_MILLIS;
   public static final int DEFAULT_VOTERS = 3;
   public static final int DEFAULT_REPLACE_MILLIS = 10_000;
   public static final int DEFAULT_RESTART_MILLIS = 0;

@@ -1,7 +1,7 @@
 package io.gossip.integration.metrics;
 
-import io.gossip.metrics.Metric;
-import io.gossip.metrics.MetricValue;
+import io.gossip.monitoring.metrics.Metric;
+import io.gossip.monitoring.metrics.MetricValue;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;

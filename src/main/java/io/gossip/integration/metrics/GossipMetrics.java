@@ -2,7 +2,7 @@ package io.gossip.integration.metrics;
 
 import io.gossip.bus.internal.Addresses;
 import io.gossip.client.GossipClient;
-import io.gossip.metrics.MetricValue;
+import io.gossip.monitoring.metrics.MetricValue;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;

@@ -1,10 +1,10 @@
 package io.gossip.node.internal;
 
 import io.gossip.config.input.OptionRule;
+import io.gossip.core.protocol.Setting;
+import io.gossip.core.wire.Keyring;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
-import io.gossip.protocol.Setting;
-import io.gossip.wire.Keyring;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -32,7 +32,7 @@ import io.gossip.bus.internal.StateRequests;
 import io.gossip.bus.internal.StateSetRequest;
 import io.gossip.bus.internal.TalkRequests;
 import io.gossip.bus.internal.WatchesAnswer;
-import io.gossip.crdt.ValueType;
+import io.gossip.core.crdt.ValueType;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.PeerProblems;

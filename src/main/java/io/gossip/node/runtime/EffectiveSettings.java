@@ -2,10 +2,10 @@ package io.gossip.node.runtime;
 
 import io.gossip.assembly.BuildInfo;
 import io.gossip.bus.internal.VertxNode;
+import io.gossip.core.protocol.Hash64;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.node.GossipOptions;
-import io.gossip.protocol.Hash64;
 import io.vertx.core.json.JsonObject;
 import java.util.HexFormat;
 import java.util.Map;

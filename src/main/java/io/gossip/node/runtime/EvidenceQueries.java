@@ -2,14 +2,14 @@ package io.gossip.node.runtime;
 
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.Testimony;
+import io.gossip.core.peer.Peer;
+import io.gossip.core.peer.PeerEffects;
+import io.gossip.core.serf.IncomingQuery;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
-import io.gossip.peer.Peer;
-import io.gossip.peer.PeerEffects;
-import io.gossip.serf.IncomingQuery;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.LinkedHashMap;

@@ -5,12 +5,12 @@ import io.gossip.bus.MessageHeard;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.internal.ForeignTraffic;
 import io.gossip.bus.internal.SharedDataEvent;
+import io.gossip.core.serf.IncomingQuery;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
 import io.gossip.member.StateEntry;
 import io.gossip.node.stats.Faults;
-import io.gossip.serf.IncomingQuery;
 import java.util.List;
 import java.util.function.Consumer;
 

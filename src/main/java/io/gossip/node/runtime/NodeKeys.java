@@ -1,14 +1,14 @@
 package io.gossip.node.runtime;
 
+import io.gossip.core.serf.Keys;
+import io.gossip.core.wire.Keyring;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.internal.PeerProblems;
 import io.gossip.member.internal.Problem;
 import io.gossip.node.GossipOptions;
-import io.gossip.serf.Keys;
-import io.gossip.wire.Keyring;
-import io.gossip.wire.WireOptions;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;

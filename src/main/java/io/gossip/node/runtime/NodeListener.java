@@ -5,11 +5,11 @@ import io.gossip.bus.MessageHeard;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.internal.ForeignTraffic;
 import io.gossip.bus.internal.SharedDataEvent;
+import io.gossip.core.serf.IncomingQuery;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
 import io.gossip.member.StateEntry;
-import io.gossip.serf.IncomingQuery;
 
 /**
  * Receives a node's events, in order, on the node's context. Exceptions thrown by a listener are

@@ -1,5 +1,10 @@
 package io.gossip.node.runtime;
 
+import io.gossip.core.peer.PacketRoutes;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.wire.PacketCodec;
+import io.gossip.core.wire.StreamCodec;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.UserState;
 import io.gossip.node.stats.Counters;
@@ -28,11 +33,6 @@ import io.gossip.node.transport.ProtocolPeriod;
 import io.gossip.node.transport.SeedNames;
 import io.gossip.node.transport.WakeupQueue;
 import io.gossip.node.transport.WatchStreams;
-import io.gossip.peer.PacketRoutes;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.wire.PacketCodec;
-import io.gossip.wire.StreamCodec;
-import io.gossip.wire.WireOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.List;

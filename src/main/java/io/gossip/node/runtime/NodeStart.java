@@ -1,15 +1,15 @@
 package io.gossip.node.runtime;
 
 import io.gossip.config.input.OptionRule;
+import io.gossip.core.message.Signer;
+import io.gossip.core.peer.PeerConfig;
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.isolation.Workers;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Signer;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.transport.NodeResources;
 import io.gossip.node.transport.PacketDoor;
 import io.gossip.node.transport.PortPair;
-import io.gossip.peer.PeerConfig;
-import io.gossip.protocol.ProtocolConfig;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

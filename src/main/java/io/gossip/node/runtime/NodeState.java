@@ -2,10 +2,10 @@ package io.gossip.node.runtime;
 
 import io.gossip.bus.StateList;
 import io.gossip.bus.internal.StateSetRequest;
+import io.gossip.core.peer.StateCommands;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
-import io.gossip.peer.StateCommands;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;

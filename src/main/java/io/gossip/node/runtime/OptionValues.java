@@ -2,12 +2,12 @@ package io.gossip.node.runtime;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.gossip.core.peer.PacketRoutes;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.state.StateConfig;
 import io.gossip.member.Dialect;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.GossipOptions;
-import io.gossip.peer.PacketRoutes;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.state.StateConfig;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.gossip.node.runtime;
 
+import io.gossip.core.peer.Peer;
+import io.gossip.core.peer.PeerEffects;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.LimitExceeded;
-import io.gossip.peer.Peer;
-import io.gossip.peer.PeerEffects;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.function.Supplier;

@@ -1,10 +1,10 @@
 package io.gossip.node.runtime;
 
+import io.gossip.core.peer.Peer;
+import io.gossip.core.peer.PeerEffects;
+import io.gossip.core.peer.ViewKey;
 import io.gossip.member.Bytes;
 import io.gossip.member.internal.LimitExceeded;
-import io.gossip.peer.Peer;
-import io.gossip.peer.PeerEffects;
-import io.gossip.peer.ViewKey;
 import io.vertx.core.Vertx;
 import java.util.random.RandomGenerator;
 

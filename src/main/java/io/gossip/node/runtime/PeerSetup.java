@@ -2,14 +2,14 @@ package io.gossip.node.runtime;
 
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.SetupAddresses;
+import io.gossip.core.peer.Peer;
+import io.gossip.core.peer.PendingReplacements;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberState;
 import io.gossip.member.internal.Printable;
 import io.gossip.member.internal.SomeNames;
 import io.gossip.node.GossipOptions;
-import io.gossip.peer.Peer;
-import io.gossip.peer.PendingReplacements;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,9 +1,9 @@
 package io.gossip.node.runtime;
 
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.protocol.ProtocolConfig.Gossiping;
+import io.gossip.core.protocol.Setting;
 import io.gossip.node.GossipOptions;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.ProtocolConfig.Gossiping;
-import io.gossip.protocol.Setting;
 import io.vertx.core.json.JsonObject;
 import java.util.EnumMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.gossip.node.runtime;
 
-import io.gossip.peer.PendingReplacements;
-import io.gossip.peer.PendingReplacements.Probation;
+import io.gossip.core.peer.PendingReplacements;
+import io.gossip.core.peer.PendingReplacements.Probation;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.TreeMap;

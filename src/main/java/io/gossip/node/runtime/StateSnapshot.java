@@ -2,10 +2,10 @@ package io.gossip.node.runtime;
 
 import io.gossip.bus.StateList;
 import io.gossip.bus.internal.TransientKeys;
+import io.gossip.core.message.Run;
+import io.gossip.core.peer.Peer;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
-import io.gossip.message.Run;
-import io.gossip.peer.Peer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package io.gossip.node.stats;
 
 import io.gossip.bus.internal.ForeignTraffic;
+import io.gossip.core.wire.DropReason;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.internal.Newest;
-import io.gossip.wire.DropReason;
 import io.vertx.core.json.JsonArray;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,5 +1,8 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.Ping;
+import io.gossip.core.wire.StreamCodec;
 import io.gossip.isolation.Workers;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
@@ -7,11 +10,8 @@ import io.gossip.member.MemberEventType;
 import io.gossip.member.internal.Condition;
 import io.gossip.member.internal.PeerProblems;
 import io.gossip.member.internal.Problem;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.Ping;
 import io.gossip.node.stats.MonotonicClock;
 import io.gossip.node.transport.HostAddresses.Route;
-import io.gossip.wire.StreamCodec;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.HashSet;

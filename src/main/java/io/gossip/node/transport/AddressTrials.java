@@ -1,8 +1,8 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.message.Ping;
+import io.gossip.core.wire.StreamCodec;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Ping;
-import io.gossip.wire.StreamCodec;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

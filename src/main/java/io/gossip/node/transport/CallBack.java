@@ -1,13 +1,13 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.message.Ack;
+import io.gossip.core.message.Announcement;
+import io.gossip.core.message.Announcement.CallAsked;
+import io.gossip.core.message.Announcement.Called;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.Ping;
 import io.gossip.member.Bytes;
 import io.gossip.member.internal.QuorumStatus;
-import io.gossip.message.Ack;
-import io.gossip.message.Announcement;
-import io.gossip.message.Announcement.CallAsked;
-import io.gossip.message.Announcement.Called;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.Ping;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;

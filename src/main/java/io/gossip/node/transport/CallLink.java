@@ -1,9 +1,9 @@
 package io.gossip.node.transport;
 
 import io.gossip.bus.FailureCode;
+import io.gossip.core.wire.DecodeException;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.wire.DecodeException;
 import io.vertx.core.Context;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.gossip.node.transport;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
+import io.gossip.core.wire.DecodeException;
+import io.gossip.core.wire.DropReason;
 import io.gossip.member.ByteSource;
 import io.gossip.member.Bytes;
-import io.gossip.wire.DecodeException;
-import io.gossip.wire.DropReason;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import java.nio.ByteBuffer;

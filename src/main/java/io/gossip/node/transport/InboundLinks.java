@@ -1,10 +1,10 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.wire.DecodeException;
+import io.gossip.core.wire.LinkHandshake;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.Bytes;
 import io.gossip.node.stats.Counters;
-import io.gossip.wire.DecodeException;
-import io.gossip.wire.LinkHandshake;
-import io.gossip.wire.WireOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
 import java.util.List;

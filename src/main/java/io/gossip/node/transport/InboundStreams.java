@@ -1,15 +1,15 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.message.ErrorReply;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.wire.DecodeException;
+import io.gossip.core.wire.StreamCodec;
+import io.gossip.core.wire.StreamReader;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.internal.QuorumStatus;
-import io.gossip.message.ErrorReply;
-import io.gossip.message.GossipMessage;
 import io.gossip.node.stats.Counters;
 import io.gossip.node.stats.ForeignSources;
 import io.gossip.node.stats.Kinds;
-import io.gossip.wire.DecodeException;
-import io.gossip.wire.StreamCodec;
-import io.gossip.wire.StreamReader;
 import io.netty.channel.ChannelOption;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

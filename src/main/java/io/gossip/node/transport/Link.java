@@ -1,11 +1,11 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.wire.DecodeException;
+import io.gossip.core.wire.LinkFrames;
+import io.gossip.core.wire.LinkHandshake;
 import io.gossip.member.ByteSource;
 import io.gossip.member.Bytes;
 import io.gossip.node.stats.Counters;
-import io.gossip.wire.DecodeException;
-import io.gossip.wire.LinkFrames;
-import io.gossip.wire.LinkHandshake;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

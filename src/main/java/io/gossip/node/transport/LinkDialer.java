@@ -1,14 +1,14 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.message.Ack;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.wire.DecodeException;
+import io.gossip.core.wire.LinkHandshake;
+import io.gossip.core.wire.StreamCodec;
+import io.gossip.core.wire.StreamReader;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Ack;
-import io.gossip.message.GossipMessage;
 import io.gossip.node.stats.Counters;
-import io.gossip.wire.DecodeException;
-import io.gossip.wire.LinkHandshake;
-import io.gossip.wire.StreamCodec;
-import io.gossip.wire.StreamReader;
-import io.gossip.wire.WireOptions;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;

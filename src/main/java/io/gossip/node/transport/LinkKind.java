@@ -1,14 +1,14 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.message.Announcement;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.Ping;
+import io.gossip.core.message.Source;
+import io.gossip.core.message.UserMessage;
+import io.gossip.core.wire.DecodeException;
+import io.gossip.core.wire.LinkHandshake;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.Bytes;
-import io.gossip.message.Announcement;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.Ping;
-import io.gossip.message.Source;
-import io.gossip.message.UserMessage;
-import io.gossip.wire.DecodeException;
-import io.gossip.wire.LinkHandshake;
-import io.gossip.wire.WireOptions;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

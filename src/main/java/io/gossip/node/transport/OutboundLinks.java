@@ -1,10 +1,10 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.wire.LinkFrames;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.ByteSource;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.stats.Counters;
-import io.gossip.wire.LinkFrames;
-import io.gossip.wire.WireOptions;
 import io.vertx.core.Context;
 import io.vertx.core.net.NetClientOptions;
 import java.util.HashMap;

@@ -1,16 +1,16 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.Notice;
+import io.gossip.core.message.UserMessage;
+import io.gossip.core.protocol.StreamFailure;
+import io.gossip.core.wire.DecodeException;
+import io.gossip.core.wire.StreamCodec;
+import io.gossip.core.wire.StreamReader;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.Notice;
-import io.gossip.message.UserMessage;
 import io.gossip.node.stats.Counters;
 import io.gossip.node.stats.ForeignSources;
 import io.gossip.node.stats.Kinds;
-import io.gossip.protocol.StreamFailure;
-import io.gossip.wire.DecodeException;
-import io.gossip.wire.StreamCodec;
-import io.gossip.wire.StreamReader;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

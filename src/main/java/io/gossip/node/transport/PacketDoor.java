@@ -1,18 +1,18 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.Origin;
+import io.gossip.core.protocol.Transport;
+import io.gossip.core.wire.DropReason;
+import io.gossip.core.wire.Opened;
+import io.gossip.core.wire.PacketCodec;
 import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Encoded;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.Origin;
 import io.gossip.node.stats.Counters;
 import io.gossip.node.stats.ForeignSources;
 import io.gossip.node.stats.Kinds;
-import io.gossip.protocol.Transport;
-import io.gossip.wire.DropReason;
-import io.gossip.wire.Opened;
-import io.gossip.wire.PacketCodec;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.net.SocketAddress;

@@ -1,17 +1,17 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.message.Encoded;
+import io.gossip.core.peer.PacketRoutes;
+import io.gossip.core.protocol.ProtocolConfig;
+import io.gossip.core.protocol.Transport;
+import io.gossip.core.wire.DropReason;
+import io.gossip.core.wire.MessageCodec;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.internal.Printable;
 import io.gossip.member.internal.SomeNames;
-import io.gossip.message.Encoded;
 import io.gossip.node.stats.Counters;
-import io.gossip.peer.PacketRoutes;
-import io.gossip.protocol.ProtocolConfig;
-import io.gossip.protocol.Transport;
-import io.gossip.wire.DropReason;
-import io.gossip.wire.MessageCodec;
-import io.gossip.wire.WireOptions;
 import io.vertx.core.Context;
 import java.util.List;
 import java.util.function.Function;

@@ -1,9 +1,9 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.stats.Counters;
-import io.gossip.wire.WireOptions;
 import io.vertx.core.Context;
 import io.vertx.core.net.NetClientOptions;
 import java.util.ArrayDeque;

@@ -1,15 +1,15 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.Origin;
+import io.gossip.core.peer.Peer;
+import io.gossip.core.peer.PeerEffects;
+import io.gossip.core.protocol.StreamFailure;
+import io.gossip.core.protocol.Wakeup;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.Origin;
 import io.gossip.node.stats.Counters;
 import io.gossip.node.stats.Faults;
 import io.gossip.node.stats.MonotonicClock;
-import io.gossip.peer.Peer;
-import io.gossip.peer.PeerEffects;
-import io.gossip.protocol.StreamFailure;
-import io.gossip.protocol.Wakeup;
 import java.util.List;
 import java.util.function.LongConsumer;
 

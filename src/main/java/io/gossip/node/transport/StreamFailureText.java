@@ -1,7 +1,7 @@
 package io.gossip.node.transport;
 
-import io.gossip.protocol.StreamFailure;
-import io.gossip.wire.DropReason;
+import io.gossip.core.protocol.StreamFailure;
+import io.gossip.core.wire.DropReason;
 import io.netty.channel.ConnectTimeoutException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;

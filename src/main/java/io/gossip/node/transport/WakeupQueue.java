@@ -1,8 +1,8 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.protocol.Millis;
+import io.gossip.core.protocol.Wakeup;
 import io.gossip.node.stats.MonotonicClock;
-import io.gossip.protocol.Millis;
-import io.gossip.protocol.Wakeup;
 import io.vertx.core.Vertx;
 import java.util.Comparator;
 import java.util.PriorityQueue;

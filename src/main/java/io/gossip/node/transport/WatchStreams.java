@@ -1,12 +1,12 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.Watch;
+import io.gossip.core.wire.DecodeException;
+import io.gossip.core.wire.StreamCodec;
+import io.gossip.core.wire.StreamReader;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.Watch;
 import io.gossip.node.stats.Counters;
-import io.gossip.wire.DecodeException;
-import io.gossip.wire.StreamCodec;
-import io.gossip.wire.StreamReader;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;

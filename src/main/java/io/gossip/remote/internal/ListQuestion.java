@@ -1,12 +1,12 @@
 package io.gossip.remote.internal;
 
-import io.gossip.message.Announcement;
-import io.gossip.message.Announcement.ListRequest;
-import io.gossip.message.Encoded;
-import io.gossip.message.Ping;
-import io.gossip.message.Source;
-import io.gossip.wire.MessageCodec;
-import io.gossip.wire.PacketCodec;
+import io.gossip.core.message.Announcement;
+import io.gossip.core.message.Announcement.ListRequest;
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.Ping;
+import io.gossip.core.message.Source;
+import io.gossip.core.wire.MessageCodec;
+import io.gossip.core.wire.PacketCodec;
 import java.util.List;
 
 /** The ping that asks for a page of the list: as large as the answer may be (wire §3). */

@@ -1,12 +1,12 @@
 package io.gossip.remote.internal;
 
+import io.gossip.core.message.Ack;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.Nack;
+import io.gossip.core.message.Ping;
+import io.gossip.core.wire.PacketCodec;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Ack;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.Nack;
-import io.gossip.message.Ping;
 import io.gossip.remote.RemoteOptions;
-import io.gossip.wire.PacketCodec;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,13 +1,13 @@
 package io.gossip.remote.internal;
 
+import io.gossip.core.message.Ack;
+import io.gossip.core.message.Announcement.Entry;
+import io.gossip.core.message.Announcement.ListPage;
+import io.gossip.core.wire.PacketCodec;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Ack;
-import io.gossip.message.Announcement.Entry;
-import io.gossip.message.Announcement.ListPage;
 import io.gossip.remote.RemoteMembers;
 import io.gossip.remote.RemoteOptions;
-import io.gossip.wire.PacketCodec;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,17 +1,17 @@
 package io.gossip.remote.internal;
 
+import io.gossip.core.message.Ack;
+import io.gossip.core.message.Announcement;
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.IndirectPing;
+import io.gossip.core.message.Ping;
+import io.gossip.core.message.Source;
+import io.gossip.core.wire.MessageCodec;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Ack;
-import io.gossip.message.Announcement;
-import io.gossip.message.Encoded;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.IndirectPing;
-import io.gossip.message.Ping;
-import io.gossip.message.Source;
 import io.gossip.remote.RemoteOptions;
-import io.gossip.wire.MessageCodec;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

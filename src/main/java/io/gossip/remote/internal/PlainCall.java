@@ -1,17 +1,17 @@
 package io.gossip.remote.internal;
 
+import io.gossip.core.message.ErrorReply;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.PushPull;
+import io.gossip.core.wire.DecodeException;
+import io.gossip.core.wire.StreamCodec;
+import io.gossip.core.wire.StreamReader;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.Member;
-import io.gossip.message.ErrorReply;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.PushPull;
 import io.gossip.remote.RemoteGossipClient;
 import io.gossip.remote.RemoteMembers;
 import io.gossip.remote.RemoteOptions;
-import io.gossip.wire.DecodeException;
-import io.gossip.wire.StreamCodec;
-import io.gossip.wire.StreamReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

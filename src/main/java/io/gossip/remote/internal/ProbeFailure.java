@@ -1,6 +1,6 @@
 package io.gossip.remote.internal;
 
-import io.gossip.wire.DecodeException;
+import io.gossip.core.wire.DecodeException;
 import io.vertx.core.VertxException;
 
 /** A peer that did not answer as hoped; the text is one line without the peer's name. */

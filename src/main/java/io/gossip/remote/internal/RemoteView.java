@@ -1,13 +1,13 @@
 package io.gossip.remote.internal;
 
+import io.gossip.core.message.Announcement;
+import io.gossip.core.message.NodeState;
+import io.gossip.core.message.Versions;
+import io.gossip.core.wire.SerfTags;
 import io.gossip.member.Dialect;
 import io.gossip.member.Member;
 import io.gossip.member.MemberDetails;
 import io.gossip.member.MemberState;
-import io.gossip.message.Announcement;
-import io.gossip.message.NodeState;
-import io.gossip.message.Versions;
-import io.gossip.wire.SerfTags;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.gossip.remote.internal;
 
+import io.gossip.core.wire.Keyring;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.remote.RemoteOptions;
-import io.gossip.wire.Keyring;
-import io.gossip.wire.WireOptions;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

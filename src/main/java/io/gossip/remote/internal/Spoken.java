@@ -1,8 +1,8 @@
 package io.gossip.remote.internal;
 
+import io.gossip.core.message.Versions;
 import io.gossip.member.Bytes;
 import io.gossip.member.Dialect;
-import io.gossip.message.Versions;
 
 /**
  * The versions that a member announces (memberlist §10), 0 where it announces none.

@@ -1,10 +1,10 @@
 package io.gossip.remote.internal;
 
+import io.gossip.core.message.ErrorReply;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.wire.StreamCodec;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.ErrorReply;
-import io.gossip.message.GossipMessage;
 import io.gossip.remote.RemoteOptions;
-import io.gossip.wire.StreamCodec;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,10 +1,10 @@
 package io.gossip.remote.internal;
 
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.NodeState;
+import io.gossip.core.message.PushPull;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.NodeState;
-import io.gossip.message.PushPull;
 import io.gossip.remote.RemoteMembers;
 import io.gossip.remote.RemoteOptions;
 import io.vertx.core.Future;

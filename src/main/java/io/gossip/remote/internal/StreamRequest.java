@@ -1,9 +1,9 @@
 package io.gossip.remote.internal;
 
-import io.gossip.message.GossipMessage;
-import io.gossip.wire.DecodeException;
-import io.gossip.wire.StreamCodec;
-import io.gossip.wire.StreamReader;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.wire.DecodeException;
+import io.gossip.core.wire.StreamCodec;
+import io.gossip.core.wire.StreamReader;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

@@ -1,6 +1,6 @@
 package io.gossip.remote.internal;
 
-import io.gossip.wire.DropReason;
+import io.gossip.core.wire.DropReason;
 
 /** What kept a peer from answering, as far as one can see it from outside. */
 public enum Trouble {

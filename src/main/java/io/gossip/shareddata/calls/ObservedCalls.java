@@ -1,9 +1,9 @@
 package io.gossip.shareddata.calls;
 
-import io.gossip.calls.CallKind;
-import io.gossip.calls.CallRecorder;
-import io.gossip.calls.CallSeries.Totals;
 import io.gossip.node.stats.Histogram;
+import io.gossip.services.calls.CallKind;
+import io.gossip.services.calls.CallRecorder;
+import io.gossip.services.calls.CallSeries.Totals;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;

@@ -1,6 +1,6 @@
 package io.gossip.shareddata.postgres;
 
-import io.gossip.calls.Cause;
+import io.gossip.services.calls.Cause;
 import io.gossip.shareddata.postgres.Transactions.ReadOnlyServer;
 import io.vertx.core.http.ConnectionPoolTooBusyException;
 import io.vertx.sqlclient.DatabaseException;

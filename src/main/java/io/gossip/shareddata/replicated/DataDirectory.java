@@ -2,7 +2,7 @@ package io.gossip.shareddata.replicated;
 
 import io.gossip.isolation.Workers;
 import io.gossip.node.stats.Histogram;
-import io.gossip.raft.store.Storage;
+import io.gossip.shareddata.raft.store.Storage;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.gossip.shareddata.replicated;
 
-import io.gossip.raft.data.Backup;
-import io.gossip.raft.data.DataCopy;
-import io.gossip.raft.store.Storage;
-import io.gossip.raft.store.StoredReplica;
-import io.gossip.raft.store.StoredState;
+import io.gossip.shareddata.raft.data.Backup;
+import io.gossip.shareddata.raft.data.DataCopy;
+import io.gossip.shareddata.raft.store.Storage;
+import io.gossip.shareddata.raft.store.StoredReplica;
+import io.gossip.shareddata.raft.store.StoredState;
 import io.gossip.shareddata.replicated.StorageErrors.Damage;
 import io.gossip.shareddata.replicated.StorageErrors.InUse;
 import io.gossip.storage.sqlite.SqliteLibrary;

@@ -2,7 +2,7 @@ package io.gossip.shareddata.replicated;
 
 import io.gossip.member.Member;
 import io.gossip.member.internal.Newest;
-import io.gossip.raft.model.Place;
+import io.gossip.shareddata.raft.model.Place;
 import java.util.Map;
 
 /** The latest known zone and host of each present or former member. */

@@ -1,8 +1,8 @@
 package io.gossip.shareddata.replicated;
 
 import io.gossip.member.Bytes;
-import io.gossip.raft.model.ByteWriter;
-import io.gossip.raft.model.Host;
+import io.gossip.shareddata.raft.model.ByteWriter;
+import io.gossip.shareddata.raft.model.Host;
 import java.util.List;
 import java.util.Random;
 

@@ -1,6 +1,6 @@
 package io.gossip.shareddata.replicated;
 
-import io.gossip.raft.store.Disk.Change;
+import io.gossip.shareddata.raft.store.Disk.Change;
 import io.gossip.storage.store.FileKeys;
 import io.gossip.storage.store.HeldFile;
 import io.gossip.storage.store.Notice;

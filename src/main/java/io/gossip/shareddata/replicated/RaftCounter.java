@@ -1,9 +1,9 @@
 package io.gossip.shareddata.replicated;
 
-import io.gossip.raft.model.Operation;
-import io.gossip.raft.model.Operation.Kind;
-import io.gossip.raft.model.Outcome;
 import io.gossip.shareddata.encoding.SummedCounter;
+import io.gossip.shareddata.raft.model.Operation;
+import io.gossip.shareddata.raft.model.Operation.Kind;
+import io.gossip.shareddata.raft.model.Outcome;
 import io.vertx.core.Future;
 
 /** A counter that is replicated with Raft. */

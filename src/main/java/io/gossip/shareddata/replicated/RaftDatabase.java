@@ -1,10 +1,10 @@
 package io.gossip.shareddata.replicated;
 
 import io.gossip.member.Bytes;
-import io.gossip.raft.store.Disk.Change;
-import io.gossip.raft.store.Disk.Delete;
-import io.gossip.raft.store.Disk.Put;
-import io.gossip.raft.store.Disk.Table;
+import io.gossip.shareddata.raft.store.Disk.Change;
+import io.gossip.shareddata.raft.store.Disk.Delete;
+import io.gossip.shareddata.raft.store.Disk.Put;
+import io.gossip.shareddata.raft.store.Disk.Table;
 import io.gossip.shareddata.replicated.StorageErrors.Damage;
 import io.gossip.storage.sqlite.SqliteCopy;
 import java.io.File;

@@ -1,11 +1,11 @@
 package io.gossip.shareddata.replicated;
 
 import io.gossip.member.Bytes;
-import io.gossip.raft.data.Listing;
-import io.gossip.raft.model.Operation;
-import io.gossip.raft.model.Operation.Kind;
-import io.gossip.raft.model.Outcome;
 import io.gossip.shareddata.encoding.EncodedMap;
+import io.gossip.shareddata.raft.data.Listing;
+import io.gossip.shareddata.raft.model.Operation;
+import io.gossip.shareddata.raft.model.Operation.Kind;
+import io.gossip.shareddata.raft.model.Outcome;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.function.BiConsumer;

@@ -6,10 +6,10 @@ import io.gossip.bus.internal.ClusterMessage;
 import io.gossip.bus.internal.JsonEnvelope;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
-import io.gossip.raft.Consensus;
 import io.gossip.shareddata.calls.ObservedCalls;
 import io.gossip.shareddata.nodes.ClusterNodes;
 import io.gossip.shareddata.nodes.FeatureLevel;
+import io.gossip.shareddata.raft.Consensus;
 import io.vertx.core.Future;
 import org.jspecify.annotations.Nullable;
 

@@ -3,9 +3,9 @@ package io.gossip.shareddata.replicated;
 import io.gossip.assembly.Monitoring;
 import io.gossip.assembly.Monitoring.Scope;
 import io.gossip.bus.internal.DataReport;
-import io.gossip.raft.Consensus;
 import io.gossip.shareddata.calls.DataCalls;
 import io.gossip.shareddata.calls.ObservedCalls;
+import io.gossip.shareddata.raft.Consensus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

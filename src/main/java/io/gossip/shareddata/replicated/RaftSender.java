@@ -1,9 +1,9 @@
 package io.gossip.shareddata.replicated;
 
 import io.gossip.bus.internal.ClusterMessage;
-import io.gossip.raft.message.Fragments;
-import io.gossip.raft.model.ByteWriter;
 import io.gossip.shareddata.nodes.ClusterNodes;
+import io.gossip.shareddata.raft.message.Fragments;
+import io.gossip.shareddata.raft.model.ByteWriter;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,9 +1,9 @@
 package io.gossip.shareddata.replicated;
 
 import io.gossip.member.Bytes;
-import io.gossip.raft.store.Disk;
-import io.gossip.raft.store.Storage;
-import io.gossip.raft.store.StoredState;
+import io.gossip.shareddata.raft.store.Disk;
+import io.gossip.shareddata.raft.store.Storage;
+import io.gossip.shareddata.raft.store.StoredState;
 import io.gossip.shareddata.replicated.StorageErrors.Damage;
 import java.io.IOException;
 import java.nio.ByteBuffer;

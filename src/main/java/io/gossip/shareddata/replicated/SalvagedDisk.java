@@ -1,10 +1,10 @@
 package io.gossip.shareddata.replicated;
 
 import io.gossip.member.Bytes;
-import io.gossip.raft.message.RaftCodec;
-import io.gossip.raft.model.ByteReader;
-import io.gossip.raft.model.ByteWriter;
-import io.gossip.raft.store.Disk;
+import io.gossip.shareddata.raft.message.RaftCodec;
+import io.gossip.shareddata.raft.model.ByteReader;
+import io.gossip.shareddata.raft.model.ByteWriter;
+import io.gossip.shareddata.raft.store.Disk;
 import io.microraft.model.log.SnapshotChunk;
 import java.util.List;
 import java.util.NavigableMap;

@@ -1,7 +1,7 @@
 package io.gossip.shareddata.replicated;
 
 import io.gossip.member.Bytes;
-import io.gossip.raft.data.Backup;
+import io.gossip.shareddata.raft.data.Backup;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.gossip.shareddata.replicated;
 
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.SnapshotRequest;
-import io.gossip.raft.data.Backup;
+import io.gossip.shareddata.raft.data.Backup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

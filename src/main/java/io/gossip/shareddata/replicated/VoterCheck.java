@@ -2,9 +2,9 @@ package io.gossip.shareddata.replicated;
 
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.member.internal.Problem;
-import io.gossip.raft.ConsensusStatus;
-import io.gossip.raft.model.GroupView;
-import io.gossip.raft.model.Host;
+import io.gossip.shareddata.raft.ConsensusStatus;
+import io.gossip.shareddata.raft.model.GroupView;
+import io.gossip.shareddata.raft.model.Host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

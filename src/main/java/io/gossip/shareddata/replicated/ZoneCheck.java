@@ -2,10 +2,10 @@ package io.gossip.shareddata.replicated;
 
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.member.internal.Problem;
-import io.gossip.raft.ConsensusStatus;
-import io.gossip.raft.leader.Placement;
-import io.gossip.raft.model.GroupView;
-import io.gossip.raft.model.Host;
+import io.gossip.shareddata.raft.ConsensusStatus;
+import io.gossip.shareddata.raft.leader.Placement;
+import io.gossip.shareddata.raft.model.GroupView;
+import io.gossip.shareddata.raft.model.Host;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

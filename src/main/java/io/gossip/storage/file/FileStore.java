@@ -2,13 +2,13 @@ package io.gossip.storage.file;
 
 import io.gossip.bus.internal.AuditEntry;
 import io.gossip.bus.internal.Disagreement;
-import io.gossip.health.history.HistoryNote;
-import io.gossip.health.history.HistoryStart;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
+import io.gossip.monitoring.health.history.HistoryNote;
+import io.gossip.monitoring.health.history.HistoryStart;
 import io.gossip.storage.store.Batch;
 import io.gossip.storage.store.FileGuard;
 import io.gossip.storage.store.FileOwner;

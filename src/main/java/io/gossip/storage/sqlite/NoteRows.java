@@ -1,7 +1,7 @@
 package io.gossip.storage.sqlite;
 
-import io.gossip.health.history.HistoryNote;
 import io.gossip.isolation.JsonFormat;
+import io.gossip.monitoring.health.history.HistoryNote;
 import io.gossip.storage.store.StoredJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.sqlclient.Tuple;

@@ -1,9 +1,9 @@
 package io.gossip.storage.store;
 
 import io.gossip.bus.internal.Disagreement;
-import io.gossip.health.history.HistoryNote;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
+import io.gossip.monitoring.health.history.HistoryNote;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,11 +2,11 @@ package io.gossip.storage.store;
 
 import io.gossip.bus.internal.AuditEntry;
 import io.gossip.bus.internal.Disagreement;
-import io.gossip.health.history.HistoryNote;
-import io.gossip.health.history.HistoryStart;
 import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
+import io.gossip.monitoring.health.history.HistoryNote;
+import io.gossip.monitoring.health.history.HistoryStart;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.gossip.web.api;
 
 import io.gossip.bus.internal.MemberJson;
-import io.gossip.health.history.HistoryStart;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.MemberEvent;
+import io.gossip.monitoring.health.history.HistoryStart;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

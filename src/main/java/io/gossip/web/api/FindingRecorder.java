@@ -2,12 +2,12 @@ package io.gossip.web.api;
 
 import io.gossip.assembly.LocalMember;
 import io.gossip.bus.internal.PeerStatus;
-import io.gossip.health.FindingChanges;
-import io.gossip.health.Health;
-import io.gossip.health.HealthSchedule;
-import io.gossip.health.history.HistoryNote;
 import io.gossip.isolation.AlignedTimers;
 import io.gossip.isolation.Contexts;
+import io.gossip.monitoring.health.FindingChanges;
+import io.gossip.monitoring.health.Health;
+import io.gossip.monitoring.health.HealthSchedule;
+import io.gossip.monitoring.health.history.HistoryNote;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

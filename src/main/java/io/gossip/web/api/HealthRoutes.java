@@ -1,7 +1,7 @@
 package io.gossip.web.api;
 
 import io.gossip.bus.internal.Operation;
-import io.gossip.health.Health;
+import io.gossip.monitoring.health.Health;
 import io.gossip.web.http.JsonResponse;
 import io.gossip.web.http.Problem;
 import io.vertx.core.http.HttpMethod;

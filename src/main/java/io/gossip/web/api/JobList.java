@@ -1,6 +1,6 @@
 package io.gossip.web.api;
 
-import io.gossip.jobs.JobRecord;
+import io.gossip.services.jobs.JobRecord;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.Map;

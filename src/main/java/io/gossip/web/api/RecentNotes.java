@@ -1,6 +1,6 @@
 package io.gossip.web.api;
 
-import io.gossip.health.history.HistoryNote;
+import io.gossip.monitoring.health.history.HistoryNote;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

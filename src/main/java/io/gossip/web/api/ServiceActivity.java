@@ -2,7 +2,7 @@ package io.gossip.web.api;
 
 import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.KeyedFigures;
-import io.gossip.singleton.Move;
+import io.gossip.services.singleton.Move;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.gossip.web.metrics;
 
-import io.gossip.health.Finding;
-import io.gossip.health.Health;
-import io.gossip.health.Severity;
-import io.gossip.metrics.Metric;
-import io.gossip.metrics.MetricValue;
+import io.gossip.monitoring.health.Finding;
+import io.gossip.monitoring.health.Health;
+import io.gossip.monitoring.health.Severity;
+import io.gossip.monitoring.metrics.Metric;
+import io.gossip.monitoring.metrics.MetricValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

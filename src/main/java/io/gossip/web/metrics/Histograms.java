@@ -1,6 +1,6 @@
 package io.gossip.web.metrics;
 
-import io.gossip.metrics.Metric;
+import io.gossip.monitoring.metrics.Metric;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;

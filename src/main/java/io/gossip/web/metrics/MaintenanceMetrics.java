@@ -1,11 +1,11 @@
 package io.gossip.web.metrics;
 
-import io.gossip.health.Finding;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
 import io.gossip.member.internal.Condition;
-import io.gossip.metrics.Metric;
-import io.gossip.metrics.MetricValue;
+import io.gossip.monitoring.health.Finding;
+import io.gossip.monitoring.metrics.Metric;
+import io.gossip.monitoring.metrics.MetricValue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

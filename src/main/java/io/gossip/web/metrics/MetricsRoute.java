@@ -1,9 +1,9 @@
 package io.gossip.web.metrics;
 
-import io.gossip.health.Health;
 import io.gossip.isolation.Workers;
-import io.gossip.metrics.Metric;
-import io.gossip.metrics.MetricValue;
+import io.gossip.monitoring.health.Health;
+import io.gossip.monitoring.metrics.Metric;
+import io.gossip.monitoring.metrics.MetricValue;
 import io.gossip.web.api.HealthMonitor;
 import io.gossip.web.api.PeerRequests;
 import io.gossip.web.http.Problem;

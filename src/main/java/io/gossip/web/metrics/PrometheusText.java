@@ -1,6 +1,6 @@
 package io.gossip.web.metrics;
 
-import io.gossip.metrics.MetricValue;
+import io.gossip.monitoring.metrics.MetricValue;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tag;

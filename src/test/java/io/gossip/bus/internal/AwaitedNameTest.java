@@ -3,8 +3,8 @@ package io.gossip.bus.internal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.assembly.Monitoring;
-import io.gossip.keyed.MinorityWait;
-import io.gossip.keyed.Standing;
+import io.gossip.services.keyed.MinorityWait;
+import io.gossip.services.keyed.Standing;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 

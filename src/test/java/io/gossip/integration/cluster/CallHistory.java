@@ -4,8 +4,8 @@ import static java.util.Comparator.comparingLong;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
-import io.gossip.raft.Linearizability;
-import io.gossip.raft.Linearizability.Step;
+import io.gossip.shareddata.raft.Linearizability;
+import io.gossip.shareddata.raft.Linearizability.Step;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;

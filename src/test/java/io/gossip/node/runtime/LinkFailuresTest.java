@@ -3,8 +3,8 @@ package io.gossip.node.runtime;
 import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.gossip.core.message.Dead;
 import io.gossip.member.Bytes;
-import io.gossip.message.Dead;
 import io.gossip.node.Waiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -2,16 +2,16 @@ package io.gossip.node.runtime;
 
 import static io.gossip.Futures.await;
 
-import io.gossip.message.Alive;
-import io.gossip.message.Announcement;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.Origin;
+import io.gossip.core.message.Alive;
+import io.gossip.core.message.Announcement;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.Origin;
+import io.gossip.core.protocol.Identity;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.SilentMember;
 import io.gossip.node.UserState;
 import io.gossip.node.stats.MonotonicClock;
-import io.gossip.protocol.Identity;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

@@ -3,8 +3,8 @@ package io.gossip.node.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.gossip.core.protocol.ProtocolConfig;
 import io.gossip.node.GossipOptions;
-import io.gossip.protocol.ProtocolConfig;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;

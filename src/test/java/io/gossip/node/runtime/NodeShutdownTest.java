@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.QueryAnswers;
 import io.gossip.bus.QueryRequest;
+import io.gossip.core.message.Watch;
 import io.gossip.member.Bytes;
-import io.gossip.message.Watch;
 import io.gossip.node.SilentMember;
 import io.gossip.node.transport.OutboundLinks;
 import io.vertx.core.Future;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.core.peer.PacketRoutes;
 import io.gossip.member.HostAndPort;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.HandTimers;
 import io.gossip.node.LoopbackPeers;
-import io.gossip.peer.PacketRoutes;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;

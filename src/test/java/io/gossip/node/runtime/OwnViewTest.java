@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.bus.internal.StateSetRequest;
+import io.gossip.core.message.Dead;
 import io.gossip.member.Bytes;
 import io.gossip.member.StateEntry;
-import io.gossip.message.Dead;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.Test;

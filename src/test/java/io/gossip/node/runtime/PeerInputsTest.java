@@ -3,10 +3,10 @@ package io.gossip.node.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.message.Origin;
+import io.gossip.core.message.UserMessage;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Origin;
-import io.gossip.message.UserMessage;
 import io.gossip.node.stats.MonotonicClock;
 import io.gossip.node.transport.PeerInputs;
 import io.vertx.core.Vertx;

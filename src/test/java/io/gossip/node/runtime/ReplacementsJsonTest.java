@@ -2,8 +2,8 @@ package io.gossip.node.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.peer.PendingReplacements;
-import io.gossip.peer.PendingReplacements.Probation;
+import io.gossip.core.peer.PendingReplacements;
+import io.gossip.core.peer.PendingReplacements.Probation;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.bus.KeysAnswer;
 import io.gossip.bus.StateJson;
 import io.gossip.client.GossipClient;
-import io.gossip.message.serf.KeyResponse;
+import io.gossip.core.message.serf.KeyResponse;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.Impostor;

@@ -1,7 +1,7 @@
 package io.gossip.node.runtime;
 
+import io.gossip.core.state.StateConfig;
 import io.gossip.node.GossipOptions;
-import io.gossip.state.StateConfig;
 import java.util.Map;
 
 /** The values that a peer uses for unset state options, for the Options page. */

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.internal.ForeignTraffic;
+import io.gossip.core.wire.DropReason;
 import io.gossip.member.MemberAddress;
-import io.gossip.wire.DropReason;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,16 +2,16 @@ package io.gossip.node.stats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.core.message.Ack;
+import io.gossip.core.message.Announcement;
+import io.gossip.core.message.Announcement.Carried;
+import io.gossip.core.message.Encoded;
+import io.gossip.core.message.Nack;
+import io.gossip.core.message.Ping;
+import io.gossip.core.message.Source;
+import io.gossip.core.message.Suspect;
+import io.gossip.core.message.Wave;
 import io.gossip.member.Bytes;
-import io.gossip.message.Ack;
-import io.gossip.message.Announcement;
-import io.gossip.message.Announcement.Carried;
-import io.gossip.message.Encoded;
-import io.gossip.message.Nack;
-import io.gossip.message.Ping;
-import io.gossip.message.Source;
-import io.gossip.message.Suspect;
-import io.gossip.message.Wave;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package io.gossip.node.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.core.message.Ack;
+import io.gossip.core.message.Announcement;
+import io.gossip.core.message.Ping;
+import io.gossip.core.message.Source;
 import io.gossip.member.internal.QuorumStatus;
-import io.gossip.message.Ack;
-import io.gossip.message.Announcement;
-import io.gossip.message.Ping;
-import io.gossip.message.Source;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.assembly.MemberCalls;
 import io.gossip.bus.NotDeliveredException;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.stats.Counters;
 import io.gossip.node.stats.Faults;
-import io.gossip.wire.WireOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

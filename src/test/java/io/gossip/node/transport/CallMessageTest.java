@@ -3,8 +3,8 @@ package io.gossip.node.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gossip.core.wire.DecodeException;
 import io.gossip.member.Bytes;
-import io.gossip.wire.DecodeException;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,13 +3,13 @@ package io.gossip.node.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.message.Encoded;
+import io.gossip.core.wire.MessageCodec;
+import io.gossip.core.wire.PacketCodec;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Encoded;
 import io.gossip.node.stats.Faults;
 import io.gossip.node.stats.MonotonicClock;
-import io.gossip.wire.MessageCodec;
-import io.gossip.wire.PacketCodec;
-import io.gossip.wire.WireOptions;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.gossip.node.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.core.protocol.Wakeup;
 import io.gossip.node.HandTimers;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.stats.MonotonicClock;
-import io.gossip.protocol.Wakeup;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

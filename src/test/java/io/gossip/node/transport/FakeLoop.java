@@ -2,8 +2,8 @@ package io.gossip.node.transport;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.wire.LinkHandshake;
 import io.gossip.node.HandTimers;
-import io.gossip.wire.LinkHandshake;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -4,11 +4,11 @@ import static io.gossip.node.transport.AddressChoiceTest.ip;
 import static io.gossip.node.transport.FakeLoop.fake;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.gossip.core.wire.LinkFrames;
+import io.gossip.core.wire.LinkHandshake;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.ByteSource;
 import io.gossip.member.Bytes;
-import io.gossip.wire.LinkFrames;
-import io.gossip.wire.LinkHandshake;
-import io.gossip.wire.WireOptions;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandlerContext;

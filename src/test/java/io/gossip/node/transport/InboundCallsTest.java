@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.wire.LinkHandshake;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.Bytes;
-import io.gossip.message.GossipMessage;
 import io.gossip.node.stats.Counters;
-import io.gossip.wire.LinkHandshake;
-import io.gossip.wire.WireOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;

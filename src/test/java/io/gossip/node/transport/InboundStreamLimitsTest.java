@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.message.ErrorReply;
+import io.gossip.core.message.UserMessage;
+import io.gossip.core.wire.LinkHandshake;
+import io.gossip.core.wire.StreamCodec;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.Bytes;
-import io.gossip.message.ErrorReply;
-import io.gossip.message.UserMessage;
-import io.gossip.wire.LinkHandshake;
-import io.gossip.wire.StreamCodec;
-import io.gossip.wire.WireOptions;
 import io.netty.channel.ChannelOption;
 import java.util.List;
 import java.util.Map;

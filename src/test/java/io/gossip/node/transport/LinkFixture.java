@@ -2,15 +2,15 @@ package io.gossip.node.transport;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.wire.StreamCodec;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.internal.QuorumStatus;
-import io.gossip.message.GossipMessage;
 import io.gossip.node.stats.Counters;
 import io.gossip.node.stats.ForeignSources;
 import io.gossip.node.stats.MonotonicClock;
-import io.gossip.wire.StreamCodec;
-import io.gossip.wire.WireOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

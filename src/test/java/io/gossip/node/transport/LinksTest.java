@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
+import io.gossip.core.wire.Keyring;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.wire.Keyring;
-import io.gossip.wire.WireOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

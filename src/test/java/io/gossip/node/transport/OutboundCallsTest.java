@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.ByteSource;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.stats.Counters;
-import io.gossip.wire.WireOptions;
 import io.vertx.core.eventbus.ReplyException;
 import java.util.ArrayList;
 import java.util.Collections;

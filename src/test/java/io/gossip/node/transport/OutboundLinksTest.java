@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.gossip.core.message.ErrorReply;
+import io.gossip.core.wire.LinkFrames;
+import io.gossip.core.wire.LinkHandshake;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.ErrorReply;
 import io.gossip.node.stats.Counters;
-import io.gossip.wire.LinkFrames;
-import io.gossip.wire.LinkHandshake;
-import io.gossip.wire.WireOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,12 +4,12 @@ import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.message.ErrorReply;
+import io.gossip.core.wire.StreamCodec;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.HostAndPort;
-import io.gossip.message.ErrorReply;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.runtime.GossipNode;
-import io.gossip.wire.StreamCodec;
-import io.gossip.wire.WireOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.node.stats.Counters;
-import io.gossip.wire.WireOptions;
 import io.netty.channel.ChannelOption;
 import java.util.ArrayList;
 import java.util.List;

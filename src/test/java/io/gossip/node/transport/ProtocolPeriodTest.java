@@ -2,9 +2,9 @@ package io.gossip.node.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.core.protocol.Wakeup;
 import io.gossip.node.HandTimers;
 import io.gossip.node.stats.MonotonicClock;
-import io.gossip.protocol.Wakeup;
 import io.vertx.core.Future;
 import io.vertx.core.datagram.DatagramSocket;
 import io.vertx.core.datagram.DatagramSocketOptions;

@@ -1,20 +1,20 @@
 package io.gossip.node.transport;
 
+import io.gossip.core.message.Ack;
+import io.gossip.core.message.Announcement;
+import io.gossip.core.message.GossipMessage;
+import io.gossip.core.message.NodeState;
+import io.gossip.core.message.Ping;
+import io.gossip.core.message.PushPull;
+import io.gossip.core.message.Source;
+import io.gossip.core.wire.StreamCodec;
+import io.gossip.core.wire.WireOptions;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.internal.QuorumStatus;
-import io.gossip.message.Ack;
-import io.gossip.message.Announcement;
-import io.gossip.message.GossipMessage;
-import io.gossip.message.NodeState;
-import io.gossip.message.Ping;
-import io.gossip.message.PushPull;
-import io.gossip.message.Source;
 import io.gossip.node.stats.Counters;
 import io.gossip.node.stats.ForeignSources;
 import io.gossip.node.stats.MonotonicClock;
-import io.gossip.wire.StreamCodec;
-import io.gossip.wire.WireOptions;
 import java.util.ArrayList;
 import java.util.List;
 

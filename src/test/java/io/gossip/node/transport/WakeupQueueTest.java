@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.protocol.Wakeup;
 import io.gossip.node.HandTimers;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.stats.MonotonicClock;
-import io.gossip.protocol.Wakeup;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package io.gossip.remote.internal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gossip.core.message.Announcement;
+import io.gossip.core.message.Ping;
+import io.gossip.core.message.Source;
 import io.gossip.member.MemberAddress;
-import io.gossip.message.Announcement;
-import io.gossip.message.Ping;
-import io.gossip.message.Source;
 import io.gossip.remote.RemoteOptions;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,12 +1,12 @@
 package io.gossip.shareddata.calls;
 
-import static io.gossip.calls.CallKind.LOCK;
-import static io.gossip.calls.CallKind.READ;
-import static io.gossip.calls.CallKind.WRITE;
+import static io.gossip.services.calls.CallKind.LOCK;
+import static io.gossip.services.calls.CallKind.READ;
+import static io.gossip.services.calls.CallKind.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.calls.CallKind;
-import io.gossip.calls.CallRecorder;
+import io.gossip.services.calls.CallKind;
+import io.gossip.services.calls.CallRecorder;
 import java.net.ConnectException;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Slow;
 import io.gossip.member.Bytes;
-import io.gossip.raft.store.Disk.Delete;
-import io.gossip.raft.store.Disk.Put;
-import io.gossip.raft.store.Disk.Table;
+import io.gossip.shareddata.raft.store.Disk.Delete;
+import io.gossip.shareddata.raft.store.Disk.Put;
+import io.gossip.shareddata.raft.store.Disk.Table;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.NeedsPosix;
 import io.gossip.Slow;
 import io.gossip.member.Bytes;
-import io.gossip.raft.store.Disk.SetAside;
+import io.gossip.shareddata.raft.store.Disk.SetAside;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

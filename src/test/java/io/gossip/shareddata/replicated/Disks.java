@@ -3,9 +3,9 @@ package io.gossip.shareddata.replicated;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.gossip.member.Bytes;
-import io.gossip.raft.store.Disk;
-import io.gossip.raft.store.Disk.Change;
-import io.gossip.raft.store.Disk.Table;
+import io.gossip.shareddata.raft.store.Disk;
+import io.gossip.shareddata.raft.store.Disk.Change;
+import io.gossip.shareddata.raft.store.Disk.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

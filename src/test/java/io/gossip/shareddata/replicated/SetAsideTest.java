@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.FileModes;
-import io.gossip.raft.store.Disk.SetAside;
+import io.gossip.shareddata.raft.store.Disk.SetAside;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

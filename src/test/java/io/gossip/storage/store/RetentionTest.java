@@ -4,13 +4,13 @@ import static io.gossip.Futures.await;
 import static io.gossip.bus.SampleMembers.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.health.history.HistoryNote;
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;
 import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.monitoring.health.history.HistoryNote;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

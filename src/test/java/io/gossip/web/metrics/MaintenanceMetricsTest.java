@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bus.SampleMembers;
 import io.gossip.bus.internal.MemberJson;
-import io.gossip.health.Finding;
-import io.gossip.health.Severity;
 import io.gossip.member.Member;
 import io.gossip.member.MemberState;
+import io.gossip.monitoring.health.Finding;
+import io.gossip.monitoring.health.Severity;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.gossip.web.Site;

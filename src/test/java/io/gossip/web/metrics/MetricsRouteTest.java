@@ -3,7 +3,7 @@ package io.gossip.web.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.metrics.Metric;
+import io.gossip.monitoring.metrics.Metric;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;

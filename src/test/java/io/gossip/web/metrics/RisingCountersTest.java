@@ -2,8 +2,8 @@ package io.gossip.web.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.metrics.Metric;
-import io.gossip.metrics.MetricValue;
+import io.gossip.monitoring.metrics.Metric;
+import io.gossip.monitoring.metrics.MetricValue;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.calls.CallRecorder;
 import io.gossip.integration.cluster.eventbus.BusReadiness.Status;
 import io.gossip.member.internal.Problem;
+import io.gossip.services.calls.CallRecorder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package io.gossip.integration.cluster.eventbus;
 
 import io.gossip.bus.internal.VertxNode;
-import io.gossip.calls.CallKind;
-import io.gossip.calls.CallRecorder;
-import io.gossip.calls.CallSeries;
-import io.gossip.calls.Cause;
+import io.gossip.services.calls.CallKind;
+import io.gossip.services.calls.CallRecorder;
+import io.gossip.services.calls.CallSeries;
+import io.gossip.services.calls.Cause;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,14 +2,14 @@ package io.gossip.integration.cluster.eventbus;
 
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.isolation.JsonFormat;
-import io.gossip.keyed.Scheduler;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
 import io.gossip.node.runtime.NodeListener;
-import io.gossip.singleton.Marker;
+import io.gossip.services.keyed.Scheduler;
+import io.gossip.services.singleton.Marker;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

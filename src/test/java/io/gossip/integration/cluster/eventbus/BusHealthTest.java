@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
-import io.gossip.calls.CallRecorder;
 import io.gossip.integration.cluster.eventbus.BusReadiness.Status;
 import io.gossip.integration.cluster.eventbus.Diagnosis.Cause;
 import io.gossip.member.internal.Problem;
+import io.gossip.services.calls.CallRecorder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

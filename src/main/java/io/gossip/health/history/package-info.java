@@ -1,7 +1,0 @@
-/**
- * The entries and limits of a history, with their sentences. The store keeps them, and health reads
- * them.
- *
- * <p>This package is internal and may change in any release.
- */
-package io.gossip.health.history;

@@ -1,8 +1,0 @@
-package io.gossip.peer;
-
-import io.gossip.protocol.Wakeup;
-import org.jspecify.annotations.NullMarked;
-
-/** The first broadcast of an outbox is due to be offered again. */
-@NullMarked
-record OutboxWakeup(Outbox outbox) implements Wakeup.OfLayer {}

@@ -1,6 +1,0 @@
-package io.gossip.peer;
-
-import io.gossip.protocol.Wakeup;
-
-/** The tags are due to be sent again to the members that have not confirmed them. */
-record TagsWakeup() implements Wakeup.OfLayer {}

@@ -1,7 +1,0 @@
-package io.gossip.protocol;
-
-/** The two transports of the gossip port. */
-public enum Transport {
-  UDP,
-  TCP
-}

@@ -1,2 +1,0 @@
-/** Sends this node's calls to the leader, and waits for locks. Internal. */
-package io.gossip.raft.client;

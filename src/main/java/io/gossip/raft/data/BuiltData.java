@@ -1,8 +1,0 @@
-package io.gossip.raft.data;
-
-/**
- * Data that was built for a replica, which takes it over.
- *
- * @param index the last log entry that it contains
- */
-public record BuiltData(DataStateMachine state, long index) {}

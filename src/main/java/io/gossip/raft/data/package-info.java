@@ -1,2 +1,0 @@
-/** The maps, locks and counters that the log produces. Internal. */
-package io.gossip.raft.data;

@@ -1,2 +1,0 @@
-/** One MicroRaft replica, and the adaptations that it needs. Internal. */
-package io.gossip.raft.engine;

@@ -1,2 +1,0 @@
-/** The leader's duties, and the presence of nodes on which they depend. Internal. */
-package io.gossip.raft.leader;

@@ -1,2 +1,0 @@
-/** The values that all Raft packages share. Internal. */
-package io.gossip.raft.model;

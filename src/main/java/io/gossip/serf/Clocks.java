@@ -1,8 +1,0 @@
-package io.gossip.serf;
-
-/** The three independent clocks (serf §3). */
-record Clocks(LamportClock members, LamportClock events, LamportClock queries) {
-  Clocks() {
-    this(new LamportClock(), new LamportClock(), new LamportClock());
-  }
-}

@@ -1,0 +1,193 @@
+package io.gossip.services.singleton;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One candidacy in the leader election for a task. It renews a lease with the {@link
+ * MandateService}, or follows {@link LowestName} while there is no consensus.
+ */
+public final class Election {
+  /** The task name is part of a state key. */
+  public static final int MAX_TASK_BYTES = 240;
+
+  /** The prefix of a candidacy's state key. The task name follows. */
+  public static final String PREFIX = "leader.";
+
+  private static final long RENEW_MILLIS = 1_000;
+
+  /** Without a confirmation for this long, another candidate may lead. */
+  private static final long LEASE_MILLIS = 3_000;
+
+  /** The mandate service waits several seconds for the lock before it refuses. */
+  private static final long ANSWER_MILLIS = 10_000;
+
+  private final Host host;
+  private final String task;
+  private final String id;
+  private final boolean consensus;
+  private final Consumer<Optional<Grant>> changed;
+
+  /** Run once every fallback has deleted its state key. */
+  private final List<Runnable> awaitingFallbacks = new ArrayList<>();
+
+  private volatile Optional<Grant> grant = Optional.empty();
+  private volatile long leaseEnd;
+  private Runnable cancelLapse = () -> {};
+  private @Nullable LowestName fallback;
+  private int closingFallbacks;
+  private boolean closed;
+
+  /**
+   * Creates a candidacy, which enters the election with {@link #start}.
+   *
+   * @param consensus false to follow {@link LowestName} even if the member has shared data
+   * @param changed receives each new mandate, and an empty value when a mandate ends
+   */
+  public Election(Host host, String task, boolean consensus, Consumer<Optional<Grant>> changed) {
+    this.consensus = consensus;
+    this.host = host;
+    this.task = task;
+    this.id = host.newId();
+    this.changed = changed;
+  }
+
+  public void start() {
+    host.later(this::ask);
+  }
+
+  /** Returns the current mandate. May be called from any thread. */
+  public Optional<Grant> grant() {
+    // The timer that ends a lease does not run while the event loop is blocked, or once it has
+    // ended.
+    return grant.filter(current -> !current.agreed() || host.now() < leaseEnd);
+  }
+
+  /** Withdraws, and calls back when another candidate can take over. May be called repeatedly. */
+  public void close(Runnable done) {
+    host.later(
+        () -> {
+          closed = true;
+          change(Optional.empty());
+          closeFallback();
+          // Each call sends its own request: the reply to an earlier one may end with the verticle.
+          host.resign(
+              task,
+              id,
+              RENEW_MILLIS,
+              () -> {
+                awaitingFallbacks.add(done);
+                notifyIfWithdrawn();
+              });
+        });
+  }
+
+  private void closeFallback() {
+    if (fallback != null) {
+      closingFallbacks++;
+      fallback.close(() -> host.later(this::fallbackClosed));
+      fallback = null;
+    }
+  }
+
+  private void fallbackClosed() {
+    closingFallbacks--;
+    notifyIfWithdrawn();
+  }
+
+  private void notifyIfWithdrawn() {
+    while (closingFallbacks == 0 && !awaitingFallbacks.isEmpty()) {
+      awaitingFallbacks.remove(0).run();
+    }
+  }
+
+  private void ask() {
+    ask(false);
+  }
+
+  /**
+   * Asks for the mandate.
+   *
+   * @param peerResponds whether the peer is known to run, so that a missing service will not start
+   */
+  private void ask(boolean peerResponds) {
+    if (closed) {
+      return;
+    }
+    if (!consensus) {
+      fallBack(true);
+      return;
+    }
+    long asked = host.now();
+    host.ask(
+        task,
+        id,
+        grant.filter(Grant::agreed).isPresent() ? RENEW_MILLIS : ANSWER_MILLIS,
+        answer -> {
+          if (!closed) {
+            switch (answer.kind()) {
+              case GRANTED, REFUSED -> decided(asked, answer);
+              case NO_CONSENSUS -> fallBack(true);
+              case NOT_SERVED -> fallBack(peerResponds);
+              case FAILED -> askSoon();
+            }
+          }
+        });
+  }
+
+  private void askSoon() {
+    host.after(RENEW_MILLIS / 2, this::ask);
+  }
+
+  private void decided(long asked, Answer answer) {
+    closeFallback();
+    cancelLapse.run();
+    // An answer that had to wait for the lock is too old to start a lease: ask again.
+    long age = host.now() - asked;
+    Optional<Grant> granted = Optional.of(new Grant(true, answer.fence()));
+    // A renewal that a short stall has delayed still counts, or the stall would cost the mandate.
+    long limit = granted.equals(grant) ? LEASE_MILLIS : RENEW_MILLIS;
+    boolean leads = answer.kind() == Answer.Kind.GRANTED && age < limit;
+    if (leads) {
+      leaseEnd = asked + LEASE_MILLIS;
+      cancelLapse = host.after(LEASE_MILLIS - age, () -> change(Optional.empty()));
+      change(granted);
+    } else {
+      change(Optional.empty());
+    }
+    // Without a pause, a candidate that is refused at once would ask in a busy loop.
+    host.after(Math.max(1, (leads ? RENEW_MILLIS : RENEW_MILLIS / 2) - age), this::ask);
+  }
+
+  private void fallBack(boolean certain) {
+    if (fallback == null) {
+      change(Optional.empty());
+      if (!certain) {
+        // A node that is starting serves mandates before it serves the member list.
+        host.members(members -> ask(true), this::askSoon);
+        return;
+      }
+      fallback = new LowestName(host.detached(), task, first -> host.later(() -> ranked(first)));
+    }
+    host.after(ANSWER_MILLIS, this::ask);
+  }
+
+  private void ranked(boolean first) {
+    if (fallback != null) {
+      change(first ? Optional.of(Grant.LIKELY) : Optional.empty());
+    }
+  }
+
+  private void change(Optional<Grant> next) {
+    if (!next.equals(grant)) {
+      if (next.isPresent() && grant.isPresent()) {
+        change(Optional.empty()); // another candidate may have led in between
+      }
+      grant = next;
+      changed.accept(next);
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The maps, locks and counters that the log produces. Internal. */
+package io.gossip.shareddata.raft.data;

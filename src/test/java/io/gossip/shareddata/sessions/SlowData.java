@@ -1,0 +1,97 @@
+package io.gossip.shareddata.sessions;
+
+import io.gossip.assembly.MemberData;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Maps whose writes a test can delay and inspect, with a clock that only the test moves. */
+final class SlowData implements MemberData {
+  private static final Set<String> READS = Set.of("get", "size");
+
+  record Write(String method, List<Object> arguments) {}
+
+  final AtomicLong clock = new AtomicLong(1_800_000_000_000L);
+  final AtomicInteger reads = new AtomicInteger();
+
+  /** The writes to the sessions, in the order of their calls. */
+  final List<Write> writes = new CopyOnWriteArrayList<>();
+
+  private final Vertx vertx;
+  private volatile Future<Void> open = Future.succeededFuture();
+
+  SlowData(Vertx vertx) {
+    this.vertx = vertx;
+  }
+
+  /** Delays the writes from now on until the result completes; its failure fails them. */
+  Promise<Void> delayWrites() {
+    Promise<Void> release = Promise.promise();
+    open = release.future();
+    return release;
+  }
+
+  @Override
+  public long now() {
+    return clock.get();
+  }
+
+  @Override
+  @SuppressWarnings("unchecked")
+  public <K, V> Future<AsyncMap<K, V>> map(String name) {
+    return vertx
+        .sharedData()
+        .getLocalAsyncMap(name)
+        .map(
+            map ->
+                (AsyncMap<K, V>)
+                    Proxy.newProxyInstance(
+                        getClass().getClassLoader(),
+                        new Class<?>[] {AsyncMap.class},
+                        (_, method, arguments) -> call(name, map, method, arguments)));
+  }
+
+  private Future<?> call(String name, Object map, Method method, Object[] arguments) {
+    if (READS.contains(method.getName())) {
+      reads.incrementAndGet();
+      return invoke(map, method, arguments);
+    }
+    if (name.endsWith(".sessions")) {
+      writes.add(new Write(method.getName(), List.of(arguments)));
+    }
+    return open.compose(_ -> invoke(map, method, arguments));
+  }
+
+  private static Future<?> invoke(Object map, Method method, Object[] arguments) {
+    try {
+      return (Future<?>) method.invoke(map, arguments);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(method.getName(), e);
+    }
+  }
+
+  @Override
+  public Future<Lock> lock(String name, long timeoutMillis) {
+    throw new AssertionError("Sessions need no lock");
+  }
+
+  @Override
+  public Future<Counter> counter(String name) {
+    throw new AssertionError("Sessions need no counter");
+  }
+
+  @Override
+  public Future<Long> increment(String name, long ttlMillis) {
+    throw new AssertionError("Sessions need no increment");
+  }
+}
