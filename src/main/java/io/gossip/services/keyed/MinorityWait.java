@@ -31,29 +31,29 @@ import java.util.function.Supplier;
  */
 public final class MinorityWait {
   /** How long a server has to answer, and how long its answer stays valid. */
-  static final long ANSWER_MILLIS = 3_000;
+  public static final long ANSWER_MILLIS = 3_000;
 
   /**
    * How long an answer binds the server that gave it. The extra second covers a save that has just
    * begun, and the answers of servers that hear of a failure later. By default, no silent member is
    * declared failed sooner, so an ordinary failover does not wait.
    */
-  static final long PROMISE_MILLIS = ANSWER_MILLIS + 1_000;
+  public static final long PROMISE_MILLIS = ANSWER_MILLIS + 1_000;
 
   /** The failures of one cut, and the returns after it, are spread over at most this time. */
-  static final long INCIDENT_MILLIS = 10_000;
+  public static final long INCIDENT_MILLIS = 10_000;
 
   private static final long NEVER = Long.MAX_VALUE;
 
   /** How many of the live servers have answered. */
-  enum Answers {
+  public enum Answers {
     FEW,
     MOST,
     ALL
   }
 
   /** The other servers of a keyed service. */
-  interface Servers {
+  public interface Servers {
     /** Counts those that have answered since a time, and asks the rest. */
     Answers poll(long now, long since);
   }
@@ -90,7 +90,7 @@ public final class MinorityWait {
   }
 
   /** Creates the wait of a member that has no seeds to wait for. */
-  MinorityWait(long delayMillis) {
+  public MinorityWait(long delayMillis) {
     this(delayMillis, () -> SeedSearch.NONE);
   }
 
@@ -104,11 +104,11 @@ public final class MinorityWait {
     return state;
   }
 
-  void setDelay(long millis) {
+  public void setDelay(long millis) {
     delayMillis = millis;
   }
 
-  void watch(Servers others) {
+  public void watch(Servers others) {
     servers = others;
   }
 
@@ -136,7 +136,7 @@ public final class MinorityWait {
   }
 
   /** Notes that others may have replaced this member: it was paused, or one had given up on it. */
-  void doubt(long now) {
+  public void doubt(long now) {
     advance(now);
     doubtedAt = now;
     if (state == Standing.JOINED) {
@@ -145,14 +145,14 @@ public final class MinorityWait {
   }
 
   /** Notes that most servers have not answered a batch in time. */
-  void unanswered(long now) {
+  public void unanswered(long now) {
     if (state == Standing.JOINED && delayMillis > 0) {
       doubt(now);
     }
   }
 
   /** Notes that another member had declared this one failed. */
-  void replaced(long now) {
+  public void replaced(long now) {
     doubt(now);
     // A cut can end when this member has lost only one server, which has taken its keys. Without a
     // wait for that server, it would save over the newer instances.
@@ -160,7 +160,7 @@ public final class MinorityWait {
   }
 
   /** Applies the answers and the deadline. */
-  void advance(long now) {
+  public void advance(long now) {
     boolean asking = state != Standing.JOINED || unansweredSince != NEVER;
     boolean allAnswer = asking && poll(now) == Answers.ALL;
     if (state == Standing.RETURNING
@@ -225,30 +225,30 @@ public final class MinorityWait {
     return delaysTakeovers() ? deadline - now : search.get().remainingMillis(now, delayMillis);
   }
 
-  boolean delaysTakeovers() {
+  public boolean delaysTakeovers() {
     // A minority declares its failures one by one, so it waits while the rest is only suspect.
     return minority && (majority.minority() || majority.anyFailed());
   }
 
   /** Whether this member waits as a minority for a server that it has lost. */
-  boolean awaits(Peer server) {
+  public boolean awaits(String member, boolean live) {
     // A member is listed as alive again before its server has reconnected.
-    return minority && (server.live() || majority.isSilent(server.status.member()));
+    return minority && (live || majority.isSilent(member));
   }
 
   /** Whether a server may still save, because of the last answer that this member gave it. */
-  boolean promised(long now, Peer server) {
-    return server.answeredAt > now - Math.min(PROMISE_MILLIS, delayMillis);
+  public boolean promised(long now, long answeredAt) {
+    return answeredAt > now - Math.min(PROMISE_MILLIS, delayMillis);
   }
 
   /** Whether this member must wait until most of the live servers have answered. It asks them. */
-  boolean lacksMostAnswers(long now) {
+  public boolean lacksMostAnswers(long now) {
     poll(now);
     return state != Standing.ALONE && unansweredSince != NEVER;
   }
 
   /** Whether it must wait for the answer of any live server before it saves. It asks them. */
-  boolean lacksAnswers(long now) {
+  public boolean lacksAnswers(long now) {
     advance(now);
     return (state == Standing.CUT_OFF || state == Standing.RETURNING)
         ? poll(now) != Answers.ALL
@@ -256,12 +256,12 @@ public final class MinorityWait {
   }
 
   /** Whether it waits, and most servers have been silent for longer than an answer takes. */
-  boolean serversSilent(long now) {
+  public boolean serversSilent(long now) {
     return state == Standing.CUT_OFF && unansweredSince <= now - ANSWER_MILLIS;
   }
 
   /** See {@link Majority#formedBy}. */
-  boolean isMajority(NavigableSet<String> side) {
+  public boolean isMajority(NavigableSet<String> side) {
     return majority.formedBy(side);
   }
 

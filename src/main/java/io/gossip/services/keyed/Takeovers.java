@@ -127,7 +127,8 @@ final class Takeovers {
   }
 
   private boolean anyAwaited() {
-    return peers.missing().stream().anyMatch(peer -> mayRun(peer) && wait.awaits(peer));
+    return peers.missing().stream()
+        .anyMatch(peer -> mayRun(peer) && wait.awaits(peer.status.member(), peer.live()));
   }
 
   /** Returns the missing server for which this key is reserved, if any. */
@@ -136,11 +137,11 @@ final class Takeovers {
       // A suspicion can run out just after a cut has ended and the server has been answered. On the
       // strength of that answer, it would save over a new instance here.
       if (mayHaveInstances(peer)
-          && wait.promised(now, peer)
+          && wait.promised(now, peer.answeredAt)
           && outranks(peer, RendezvousHash.of(key))) {
         return peer.status;
       }
-      boolean awaited = wait.awaits(peer);
+      boolean awaited = wait.awaits(peer.status.member(), peer.live());
       if (mayRun(peer)
           && (awaited || peer.missingSince > confirmedAt)
           && outranks(peer, RendezvousHash.of(key))
