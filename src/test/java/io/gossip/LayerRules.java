@@ -44,36 +44,38 @@ abstract class LayerRules {
           core.state: core.crdt core.message member
           core.peer: core.serf core.state core.crdt core.protocol core.message member
           services.calls: member
-          services.keyed: services.calls member
-          services.singleton: services.keyed services.calls member
-          services.jobs: services.calls member
+          services: services.calls member
+          services.keyed: services.calls services member
+          services.singleton: services.calls services member
+          services.jobs: services.calls services member
           shareddata.raft: member
           sim: core.peer core.serf core.state core.protocol core.wire core.message member
-          isolation: vertx member
+          isolation: vertx services member
           config.input: vertx member
           bus.wording: member
           bus: vertx bus.wording services.singleton services.keyed member
-          assembly: vertx bus services.jobs services.singleton services.keyed services.calls member
+          monitoring: vertx bus services.keyed services.calls services member
+          assembly: vertx monitoring bus services.jobs services.singleton services.keyed services.calls services member
           monitoring.health.history: vertx bus services.singleton member
           monitoring.health: vertx monitoring.health.history bus member
           monitoring.metrics: vertx member
           remote: vertx core.wire core.message member
-          node: vertx remote assembly bus config.input services.calls core.peer core.serf core.state core.crdt core.protocol core.wire core.message member
-          storage: vertx monitoring.health.history assembly bus config.input member
-          client: vertx assembly bus config.input core.crdt services.singleton services.keyed services.calls member
-          web: vertx client monitoring.metrics monitoring.health monitoring.health.history assembly bus config.input services.jobs services.singleton member
+          node: vertx remote assembly monitoring bus config.input services.calls core.peer core.serf core.state core.crdt core.protocol core.wire core.message services member
+          storage: vertx monitoring.health.history assembly monitoring bus config.input member
+          client: vertx assembly monitoring bus config.input core.crdt services.singleton services.keyed services.calls services member
+          web: vertx client monitoring.metrics monitoring.health monitoring.health.history assembly monitoring bus config.input services.jobs services.singleton member
           composition: vertx web storage node
           config: vertx web storage node config.input member
           agreement: vertx
           config.member: vertx agreement config web storage node config.input services.keyed member
           shareddata.encoding: vertx member
-          shareddata: vertx shareddata.encoding config.member agreement config storage node assembly bus config.input shareddata.raft services.singleton services.keyed services.calls member
+          shareddata: vertx shareddata.encoding config.member agreement config storage node assembly monitoring bus config.input shareddata.raft services.singleton services.keyed services.calls services member
           shareddata.sessions: vertx shareddata.encoding assembly member
-          testing: vertx shareddata.encoding agreement client assembly bus core.crdt services.singleton services.keyed member
+          testing: vertx shareddata.encoding agreement client assembly monitoring bus core.crdt services.singleton services.keyed services member
           integration: vertx client monitoring.metrics bus config.input member
-          integration.cluster: vertx shareddata config.member agreement composition web storage node assembly bus config.input services.singleton services.keyed services.calls member
-          app: vertx shareddata.sessions shareddata config.member agreement config composition web client storage node assembly bus config.input services.jobs member
-          cli: vertx integration.cluster shareddata config.member config composition web client storage node remote monitoring.health monitoring.health.history assembly bus config.input sim member
+          integration.cluster: vertx shareddata config.member agreement composition web storage node assembly monitoring bus config.input services.singleton services.keyed services.calls services member
+          app: vertx shareddata.sessions shareddata config.member agreement config composition web client storage node assembly monitoring bus config.input services.jobs services member
+          cli: vertx integration.cluster shareddata config.member config composition web client storage node remote monitoring.health monitoring.health.history assembly monitoring bus config.input sim member
           """);
 
   /** The types whose package is not that of their layer, each with where it belongs. */

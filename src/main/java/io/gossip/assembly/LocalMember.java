@@ -1,10 +1,12 @@
 package io.gossip.assembly;
 
-import io.gossip.assembly.Shutdown.PeerSteps;
-import io.gossip.assembly.Shutdown.Reason;
+import io.gossip.assembly.shutdown.Shutdown;
+import io.gossip.assembly.shutdown.Shutdown.PeerSteps;
+import io.gossip.assembly.shutdown.Shutdown.Reason;
 import io.gossip.bus.internal.PeerStatus;
 import io.gossip.isolation.Contexts;
-import io.gossip.services.keyed.Arrival;
+import io.gossip.monitoring.Monitoring;
+import io.gossip.services.Arrival;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,6 +1,7 @@
 package io.gossip.assembly;
 
-import io.gossip.assembly.Shutdown.Singleton;
+import io.gossip.assembly.shutdown.BusRequests;
+import io.gossip.assembly.shutdown.Shutdown.Singleton;
 import io.gossip.services.keyed.Departure;
 import io.gossip.services.keyed.KeyedMember;
 import io.gossip.services.singleton.Candidate;

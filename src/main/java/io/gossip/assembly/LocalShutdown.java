@@ -1,7 +1,10 @@
 package io.gossip.assembly;
 
-import io.gossip.assembly.Shutdown.PeerSteps;
-import io.gossip.assembly.Shutdown.Reason;
+import io.gossip.assembly.shutdown.Drain;
+import io.gossip.assembly.shutdown.Shutdown;
+import io.gossip.assembly.shutdown.Shutdown.PeerSteps;
+import io.gossip.assembly.shutdown.Shutdown.Reason;
+import io.gossip.isolation.ContextScheduler;
 import io.gossip.isolation.Contexts;
 import io.gossip.services.keyed.Departure;
 import io.vertx.core.Context;

@@ -1,6 +1,5 @@
 /**
- * Joins the parts of one member. They meet in {@link LocalMember}, report their problems to its
- * {@link Monitoring}, and stop in the order of {@link Shutdown}.
+ * Joins the parts of one member, which meet in {@link LocalMember}.
  *
  * <p>This package is internal and may change in any release.
  */

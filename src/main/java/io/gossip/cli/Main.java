@@ -1,6 +1,5 @@
 package io.gossip.cli;
 
-import io.gossip.assembly.BuildInfo;
 import io.gossip.cli.agent.AgentCommand;
 import io.gossip.cli.agent.EnvironmentDefaults;
 import io.gossip.cli.agent.Lifetime;
@@ -14,6 +13,7 @@ import io.gossip.cli.sim.SimulateCommand;
 import io.gossip.cli.top.TopCommand;
 import io.gossip.config.MisnamedVariables;
 import io.gossip.config.input.DidYouMean;
+import io.gossip.monitoring.BuildInfo;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

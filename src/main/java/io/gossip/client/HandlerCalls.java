@@ -1,10 +1,10 @@
 package io.gossip.client;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.QueryHeard;
 import io.gossip.member.Bytes;
 import io.gossip.member.internal.Printable;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.services.calls.CallKind;
 import io.gossip.services.calls.CallSeries;
 import io.gossip.services.calls.Cause;

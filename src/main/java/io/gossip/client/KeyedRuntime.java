@@ -1,6 +1,5 @@
 package io.gossip.client;
 
-import io.gossip.assembly.ContextScheduler;
 import io.gossip.assembly.KeyedStats;
 import io.gossip.assembly.LocalMember;
 import io.gossip.assembly.LocalServices;
@@ -13,10 +12,12 @@ import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.client.internal.GroupFeed;
 import io.gossip.client.internal.GroupFollower;
+import io.gossip.isolation.ContextScheduler;
 import io.gossip.isolation.Contexts;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.StateEntry;
+import io.gossip.services.SeedSearch;
 import io.gossip.services.calls.CallRecorder;
 import io.gossip.services.keyed.Announcement;
 import io.gossip.services.keyed.Departure;
@@ -26,7 +27,6 @@ import io.gossip.services.keyed.KeyedHost;
 import io.gossip.services.keyed.KeyedMember;
 import io.gossip.services.keyed.Result;
 import io.gossip.services.keyed.Roster;
-import io.gossip.services.keyed.SeedSearch;
 import io.gossip.services.keyed.Settings;
 import io.gossip.services.keyed.Status;
 import io.gossip.services.keyed.Task;

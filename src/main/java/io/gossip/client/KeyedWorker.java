@@ -1,8 +1,8 @@
 package io.gossip.client;
 
-import io.gossip.assembly.ContextScheduler;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.KeyedBodies;
+import io.gossip.isolation.ContextScheduler;
 import io.gossip.member.Bytes;
 import io.gossip.member.internal.LimitExceeded;
 import io.gossip.services.keyed.Ending;

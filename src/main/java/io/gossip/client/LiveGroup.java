@@ -1,10 +1,10 @@
 package io.gossip.client;
 
-import io.gossip.assembly.ContextScheduler;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.internal.DirectRequest;
 import io.gossip.client.internal.SafeHandlers;
+import io.gossip.isolation.ContextScheduler;
 import io.gossip.member.Member;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;

@@ -1,9 +1,9 @@
 package io.gossip.client;
 
 import io.gossip.assembly.LocalMember;
-import io.gossip.assembly.Monitoring;
 import io.gossip.isolation.Contexts;
-import io.gossip.services.keyed.Arrival;
+import io.gossip.monitoring.Monitoring;
+import io.gossip.services.Arrival;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.function.Supplier;

@@ -1,8 +1,8 @@
 package io.gossip.client;
 
-import io.gossip.assembly.BusRequests;
-import io.gossip.assembly.BusRequests.Cluster;
-import io.gossip.assembly.Drain;
+import io.gossip.assembly.shutdown.BusRequests;
+import io.gossip.assembly.shutdown.BusRequests.Cluster;
+import io.gossip.assembly.shutdown.Drain;
 import io.gossip.isolation.Contexts;
 import io.gossip.member.internal.Printable;
 import io.vertx.core.Context;

@@ -1,6 +1,5 @@
 package io.gossip.client;
 
-import io.gossip.assembly.ContextScheduler;
 import io.gossip.assembly.LocalMember;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.StateJson;
@@ -10,13 +9,14 @@ import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.client.internal.GroupFeed;
 import io.gossip.client.internal.GroupFollower;
+import io.gossip.isolation.ContextScheduler;
 import io.gossip.isolation.Contexts;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
+import io.gossip.services.SeedSearch;
 import io.gossip.services.calls.CallRecorder;
-import io.gossip.services.keyed.SeedSearch;
 import io.gossip.services.singleton.Answer;
 import io.gossip.services.singleton.Encoding;
 import io.gossip.services.singleton.Host;

@@ -1,6 +1,6 @@
 package io.gossip.client;
 
-import io.gossip.assembly.BusRequests;
+import io.gossip.assembly.shutdown.BusRequests;
 import io.gossip.isolation.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;

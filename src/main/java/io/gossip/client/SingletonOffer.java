@@ -2,7 +2,7 @@ package io.gossip.client;
 
 import io.gossip.assembly.LocalMember;
 import io.gossip.assembly.LocalServices;
-import io.gossip.assembly.Shutdown;
+import io.gossip.assembly.shutdown.Shutdown;
 import io.gossip.bus.FailureCode;
 import io.gossip.config.input.OptionRule;
 import io.gossip.isolation.Contexts;

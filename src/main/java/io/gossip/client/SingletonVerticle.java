@@ -1,6 +1,6 @@
 package io.gossip.client;
 
-import io.gossip.assembly.BusRequests;
+import io.gossip.assembly.shutdown.BusRequests;
 import io.gossip.isolation.Contexts;
 import io.gossip.services.singleton.Candidate;
 import io.gossip.services.singleton.Grant;

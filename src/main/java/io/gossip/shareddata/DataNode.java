@@ -1,12 +1,12 @@
 package io.gossip.shareddata;
 
 import io.gossip.assembly.MemberData;
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.member.Bytes;
-import io.gossip.services.keyed.MinorityWait;
+import io.gossip.monitoring.Monitoring;
+import io.gossip.services.MinorityWait;
 import io.gossip.shareddata.calls.ObservedCalls;
 import io.gossip.shareddata.encoding.LengthLimit;
 import io.gossip.shareddata.nodes.ClusterNodes;

@@ -1,9 +1,9 @@
 package io.gossip.shareddata;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.member.MemberAddress;
+import io.gossip.monitoring.Monitoring;
 import io.vertx.core.Future;
 import org.jspecify.annotations.Nullable;
 

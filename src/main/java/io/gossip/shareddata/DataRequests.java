@@ -4,7 +4,7 @@ import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.Addresses;
 import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.bus.internal.LocalBus;
-import io.gossip.services.keyed.Scheduler;
+import io.gossip.services.Scheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;

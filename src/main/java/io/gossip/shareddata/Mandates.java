@@ -3,7 +3,7 @@ package io.gossip.shareddata;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.internal.LeadRequest;
 import io.gossip.integration.cluster.FencedLock;
-import io.gossip.services.keyed.Scheduler;
+import io.gossip.services.Scheduler;
 import io.gossip.services.singleton.Answer;
 import io.gossip.services.singleton.MandateService;
 import io.vertx.core.Future;

@@ -1,13 +1,13 @@
 package io.gossip.storage;
 
 import io.gossip.assembly.LocalMember;
-import io.gossip.assembly.ModuleCheck;
 import io.gossip.bus.internal.Addresses;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.Requests;
 import io.gossip.bus.internal.SetupAddresses;
 import io.gossip.isolation.AlignedTimers;
 import io.gossip.isolation.Contexts;
+import io.gossip.monitoring.ModuleCheck;
 import io.gossip.monitoring.health.history.BeforeFilm;
 import io.gossip.monitoring.health.history.HistoryNote;
 import io.vertx.core.Future;

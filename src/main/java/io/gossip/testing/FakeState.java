@@ -1,8 +1,8 @@
 package io.gossip.testing;
 
-import io.gossip.assembly.StatePublisher;
 import io.gossip.bus.StateJson;
 import io.gossip.bus.StateList;
+import io.gossip.bus.internal.StatePublisher;
 import io.gossip.bus.internal.StateRequests;
 import io.gossip.bus.internal.StateSetRequest;
 import io.gossip.bus.internal.TransientKeys;

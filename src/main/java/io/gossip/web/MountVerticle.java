@@ -1,8 +1,8 @@
 package io.gossip.web;
 
 import io.gossip.assembly.LocalMember;
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.internal.HttpRoute;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.web.auth.ApplicationLogin;
 import io.gossip.web.auth.Audit;
 import io.gossip.web.auth.Login;

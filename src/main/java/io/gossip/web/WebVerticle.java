@@ -1,8 +1,8 @@
 package io.gossip.web;
 
-import io.gossip.assembly.ModuleCheck;
 import io.gossip.isolation.Workers;
 import io.gossip.member.HostAndPort;
+import io.gossip.monitoring.ModuleCheck;
 import io.gossip.web.auth.Audit;
 import io.gossip.web.auth.Login;
 import io.gossip.web.http.Problem;

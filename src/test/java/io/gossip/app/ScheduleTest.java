@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.assembly.LocalMember;
-import io.gossip.assembly.Monitoring.Scope;
 import io.gossip.client.Registration;
 import io.gossip.member.internal.Problem;
+import io.gossip.monitoring.Monitoring.Scope;
 import io.gossip.node.GossipOptions;
 import io.gossip.testing.FakeGossip;
 import io.vertx.core.Context;

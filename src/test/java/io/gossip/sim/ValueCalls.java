@@ -3,7 +3,7 @@ package io.gossip.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.crdt.LastWriteRegister.Write;
-import io.gossip.services.keyed.Arrival;
+import io.gossip.services.Arrival;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.gossip.stack;
 
-import io.gossip.assembly.Shutdown;
+import io.gossip.assembly.shutdown.Shutdown;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Random;

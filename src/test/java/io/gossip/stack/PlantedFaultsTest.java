@@ -208,7 +208,7 @@ class PlantedFaultsTest {
         "NODE_IS_KILLED_BEFORE_ITS_NETWORK_COMES_UP"
       })
   void silentSeedsThatCountAsAbsent(Scenario scenario) throws Exception {
-    plant("services/keyed/SeedSearch", "!reason.isEmpty()", "false");
+    plant("services/SeedSearch", "!reason.isEmpty()", "false");
     assertReports(scenario);
   }
 
@@ -309,7 +309,7 @@ class PlantedFaultsTest {
 
   /** Moves one line of {@code Shutdown.run} in front of another. */
   private void moveShutdownStep(String moved, String before) throws IOException {
-    Path source = sourceOf("assembly/Shutdown");
+    Path source = sourceOf("assembly/shutdown/Shutdown");
     List<String> lines = new ArrayList<>(Files.readAllLines(source));
     String step = lines.remove(indexOfStep(lines, moved));
     lines.add(indexOfStep(lines, before), step);

@@ -1,6 +1,6 @@
 package io.gossip.stack;
 
-import io.gossip.assembly.Shutdown;
+import io.gossip.assembly.shutdown.Shutdown;
 import io.gossip.bus.internal.LeadRequest;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.client.SingletonOptions;
@@ -9,8 +9,8 @@ import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.gossip.node.runtime.NodeListener;
+import io.gossip.services.SeedSearch;
 import io.gossip.services.calls.CallRecorder;
-import io.gossip.services.keyed.SeedSearch;
 import io.gossip.services.singleton.Answer;
 import io.gossip.services.singleton.Candidate;
 import io.gossip.services.singleton.Encoding;

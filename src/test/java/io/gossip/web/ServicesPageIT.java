@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.app.Gossip;
 import io.gossip.assembly.LocalMember;
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.Schemas;
 import io.gossip.cli.Console;
 import io.gossip.client.GossipClient;
@@ -20,6 +19,7 @@ import io.gossip.client.KeyedService;
 import io.gossip.client.NotExclusive;
 import io.gossip.client.SingletonDeployment;
 import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
 import io.gossip.services.calls.CallKind;

@@ -1,9 +1,9 @@
 package io.gossip.cli.debug;
 
-import io.gossip.assembly.BuildInfo;
 import io.gossip.cli.common.AgentApi;
 import io.gossip.cli.common.CommandFailed;
 import io.gossip.isolation.JsonFormat;
+import io.gossip.monitoring.BuildInfo;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,9 +1,8 @@
 package io.gossip.integration.cluster;
 
-import io.gossip.assembly.BusRequests;
-import io.gossip.assembly.ContextScheduler;
-import io.gossip.assembly.Drain;
 import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.shutdown.BusRequests;
+import io.gossip.assembly.shutdown.Drain;
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.eventbus.BusAddress;
 import io.gossip.integration.cluster.eventbus.BusMonitor;
@@ -16,6 +15,7 @@ import io.gossip.integration.cluster.eventbus.PrivatePeer;
 import io.gossip.integration.cluster.eventbus.Routing;
 import io.gossip.integration.cluster.eventbus.SelectorUpdates;
 import io.gossip.integration.cluster.eventbus.SingletonMoves;
+import io.gossip.isolation.ContextScheduler;
 import io.gossip.member.Bytes;
 import io.gossip.node.runtime.NodeListener;
 import io.gossip.shareddata.DataNode;

@@ -1,9 +1,8 @@
 package io.gossip.integration.cluster;
 
 import io.gossip.assembly.LocalMember;
-import io.gossip.assembly.Monitoring;
-import io.gossip.assembly.Shutdown.PeerSteps;
-import io.gossip.assembly.Shutdown.Reason;
+import io.gossip.assembly.shutdown.Shutdown.PeerSteps;
+import io.gossip.assembly.shutdown.Shutdown.Reason;
 import io.gossip.composition.Composition;
 import io.gossip.config.member.ClusterVariables;
 import io.gossip.config.member.ConfigFile;
@@ -15,6 +14,7 @@ import io.gossip.integration.cluster.eventbus.ContextualNodeListener;
 import io.gossip.integration.cluster.eventbus.NodeLookup;
 import io.gossip.isolation.Contexts;
 import io.gossip.isolation.Workers;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.node.process.ProcessWatch;
 import io.gossip.shareddata.DataOptions;
 import io.gossip.shareddata.nodes.InnerPeer;

@@ -1,10 +1,10 @@
 package io.gossip.node.process;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.internal.Shortages;
 import io.gossip.isolation.Contexts;
 import io.gossip.member.internal.Problem;
 import io.gossip.member.internal.SomeNames;
+import io.gossip.monitoring.Monitoring;
 import io.netty.util.concurrent.SingleThreadEventExecutor;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,6 +1,5 @@
 package io.gossip.node.runtime;
 
-import io.gossip.assembly.StatePublisher;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.MessageHeard;
@@ -15,6 +14,7 @@ import io.gossip.bus.internal.ForeignTraffic;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.PartitionJson;
 import io.gossip.bus.internal.SharedDataEvent;
+import io.gossip.bus.internal.StatePublisher;
 import io.gossip.core.serf.IncomingQuery;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;

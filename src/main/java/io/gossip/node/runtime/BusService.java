@@ -2,8 +2,8 @@ package io.gossip.node.runtime;
 
 import io.gossip.assembly.LocalMember;
 import io.gossip.assembly.ServicesEndpoint;
-import io.gossip.assembly.Shutdown.PeerSteps;
-import io.gossip.assembly.Shutdown.Reason;
+import io.gossip.assembly.shutdown.Shutdown.PeerSteps;
+import io.gossip.assembly.shutdown.Shutdown.Reason;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.JoinResult;
 import io.gossip.bus.OthersAnswer;

@@ -1,7 +1,6 @@
 package io.gossip.node.runtime;
 
 import io.gossip.assembly.LocalMember;
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.QueryAnswers;
@@ -11,6 +10,7 @@ import io.gossip.bus.internal.DirectRequest;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.bus.internal.RequestHandlers;
 import io.gossip.member.Bytes;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.services.calls.CallKind;
 import io.gossip.services.calls.CallSeries;
 import io.gossip.services.calls.Cause;

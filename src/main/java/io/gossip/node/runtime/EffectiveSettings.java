@@ -1,10 +1,10 @@
 package io.gossip.node.runtime;
 
-import io.gossip.assembly.BuildInfo;
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.core.protocol.Hash64;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
+import io.gossip.monitoring.BuildInfo;
 import io.gossip.node.GossipOptions;
 import io.vertx.core.json.JsonObject;
 import java.util.HexFormat;

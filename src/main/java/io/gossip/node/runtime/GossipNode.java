@@ -2,7 +2,6 @@ package io.gossip.node.runtime;
 
 import io.gossip.assembly.LocalMember;
 import io.gossip.assembly.MemberCalls;
-import io.gossip.assembly.Monitoring.Scope;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.TagUpdate;
 import io.gossip.bus.internal.WatchesAnswer;
@@ -21,6 +20,7 @@ import io.gossip.member.HostAndPort;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
+import io.gossip.monitoring.Monitoring.Scope;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.UserState;
 import io.gossip.node.internal.Rule;

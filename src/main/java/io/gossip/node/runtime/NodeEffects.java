@@ -1,6 +1,5 @@
 package io.gossip.node.runtime;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.MessageHeard;
 import io.gossip.core.message.Encoded;
 import io.gossip.core.message.GossipMessage;
@@ -18,6 +17,7 @@ import io.gossip.member.PartitionNews;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
 import io.gossip.member.internal.SomeNames;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.node.stats.Sparing;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,10 +1,9 @@
 package io.gossip.node.runtime;
 
-import io.gossip.assembly.Monitoring;
-import io.gossip.assembly.SuspendedKeys;
 import io.gossip.bus.OthersAnswer;
 import io.gossip.bus.internal.PeerStatus;
 import io.gossip.bus.internal.StateSetRequest;
+import io.gossip.bus.internal.SuspendedKeys;
 import io.gossip.bus.internal.TransientKeys;
 import io.gossip.bus.internal.WatchesAnswer;
 import io.gossip.core.message.TagCodec;
@@ -30,6 +29,7 @@ import io.gossip.member.internal.PeerProblems;
 import io.gossip.member.internal.Printable;
 import io.gossip.member.internal.Problem;
 import io.gossip.member.internal.UnknownMember;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.node.stats.PeerStats;
 import io.gossip.node.tracking.AvoidedMembers;
 import io.gossip.node.tracking.Drift;

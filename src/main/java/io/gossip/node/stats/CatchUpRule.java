@@ -1,8 +1,5 @@
 package io.gossip.node.stats;
 
-import io.gossip.assembly.Monitoring;
-import io.gossip.assembly.OwnAbsence;
-import io.gossip.assembly.OwnAbsence.Return;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.Shortages;
 import io.gossip.member.MemberEvent;
@@ -11,6 +8,9 @@ import io.gossip.member.MemberState;
 import io.gossip.member.internal.Condition;
 import io.gossip.member.internal.PeerProblems;
 import io.gossip.member.internal.Problem;
+import io.gossip.monitoring.Monitoring;
+import io.gossip.monitoring.OwnAbsence;
+import io.gossip.monitoring.OwnAbsence.Return;
 import io.gossip.node.process.ProcessWatch;
 import io.gossip.services.calls.Absence;
 import java.util.ArrayList;

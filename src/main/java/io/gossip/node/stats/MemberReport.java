@@ -1,8 +1,5 @@
 package io.gossip.node.stats;
 
-import io.gossip.assembly.Monitoring;
-import io.gossip.assembly.Monitoring.Scope;
-import io.gossip.assembly.PublishedReport;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.internal.ConditionJson;
 import io.gossip.bus.internal.DataProblems;
@@ -17,6 +14,9 @@ import io.gossip.member.internal.Condition;
 import io.gossip.member.internal.PeerProblems;
 import io.gossip.member.internal.Printable;
 import io.gossip.member.internal.Problem;
+import io.gossip.monitoring.Monitoring;
+import io.gossip.monitoring.Monitoring.Scope;
+import io.gossip.monitoring.PublishedReport;
 import io.gossip.services.calls.CallSeries.Totals;
 import io.vertx.core.Future;
 import io.vertx.core.json.DecodeException;

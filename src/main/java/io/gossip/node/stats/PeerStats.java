@@ -1,11 +1,11 @@
 package io.gossip.node.stats;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.core.message.Announcement;
 import io.gossip.core.peer.Peer;
 import io.gossip.core.peer.ViewAgreement;
 import io.gossip.core.protocol.Transport;
 import io.gossip.member.MemberCounts;
+import io.gossip.monitoring.Monitoring;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HexFormat;

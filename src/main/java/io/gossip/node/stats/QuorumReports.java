@@ -1,6 +1,5 @@
 package io.gossip.node.stats;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.SharedDataConflict;
@@ -15,6 +14,7 @@ import io.gossip.member.internal.PeerProblems;
 import io.gossip.member.internal.Printable;
 import io.gossip.member.internal.Problem;
 import io.gossip.member.internal.QuorumStatus;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.services.calls.CallKind;
 import io.gossip.services.calls.CallSeries;
 import io.vertx.core.eventbus.ReplyException;

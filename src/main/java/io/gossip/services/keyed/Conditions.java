@@ -1,6 +1,7 @@
 package io.gossip.services.keyed;
 
 import io.gossip.member.internal.SomeNames;
+import io.gossip.services.MinorityWait;
 import java.util.List;
 import java.util.function.Consumer;
 

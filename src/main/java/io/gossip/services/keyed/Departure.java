@@ -1,5 +1,6 @@
 package io.gossip.services.keyed;
 
+import io.gossip.services.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

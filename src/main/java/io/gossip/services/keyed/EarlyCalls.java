@@ -1,5 +1,7 @@
 package io.gossip.services.keyed;
 
+import io.gossip.services.Standing;
+
 /**
  * The rule for calls that nobody can serve while their member is {@linkplain Standing#SEEKING
  * seeking}. That time does not count towards their timeouts: each restart begins a new search, so

@@ -1,5 +1,6 @@
 package io.gossip.services.keyed;
 
+import io.gossip.services.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /** Applies member failures in batches, as a {@link FailureSchedule} says. Single-threaded. */

@@ -1,6 +1,7 @@
 package io.gossip.services.keyed;
 
 import io.gossip.member.Bytes;
+import io.gossip.services.MinorityWait;
 import io.gossip.services.keyed.Batch.Ack;
 import io.gossip.services.keyed.Batch.Verdict;
 import io.gossip.services.keyed.KeyedMessage.Claim;

@@ -4,6 +4,7 @@ import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.services.MinorityWait;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

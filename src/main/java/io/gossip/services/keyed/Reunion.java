@@ -1,5 +1,7 @@
 package io.gossip.services.keyed;
 
+import io.gossip.services.MinorityWait;
+import io.gossip.services.Standing;
 import io.gossip.services.keyed.KeyedMessage.Released;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -1,6 +1,8 @@
 package io.gossip.services.keyed;
 
 import io.gossip.member.Bytes;
+import io.gossip.services.MinorityWait;
+import io.gossip.services.Standing;
 import io.gossip.services.keyed.KeyedMessage.Hurry;
 import io.gossip.services.keyed.KeyedMessage.Redirect;
 import io.gossip.services.keyed.KeyedMessage.Request;

@@ -1,5 +1,7 @@
 package io.gossip.services.keyed;
 
+import io.gossip.services.MinorityWait;
+
 /**
  * How an endpoint serves its keys.
  *

@@ -1,8 +1,9 @@
 package io.gossip.services.keyed;
 
+import io.gossip.services.MinorityWait;
+import io.gossip.services.MinorityWait.Answers;
 import io.gossip.services.keyed.KeyedMessage.Superseded;
 import io.gossip.services.keyed.KeyedMessage.Taken;
-import io.gossip.services.keyed.MinorityWait.Answers;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;

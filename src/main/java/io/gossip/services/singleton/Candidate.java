@@ -1,8 +1,8 @@
 package io.gossip.services.singleton;
 
+import io.gossip.services.MinorityWait;
+import io.gossip.services.Standing;
 import io.gossip.services.calls.CallKind;
-import io.gossip.services.keyed.MinorityWait;
-import io.gossip.services.keyed.Standing;
 import io.gossip.services.singleton.Marker.Phase;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.gossip.services.singleton;
 import io.gossip.member.Member;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
-import io.gossip.services.keyed.Arrival;
-import io.gossip.services.keyed.MinorityWait;
+import io.gossip.services.Arrival;
+import io.gossip.services.MinorityWait;
 import java.lang.System.Logger.Level;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
-import io.gossip.services.keyed.MinorityWait;
+import io.gossip.services.MinorityWait;
 import java.lang.System.Logger.Level;
 import java.util.Collection;
 import java.util.HashMap;

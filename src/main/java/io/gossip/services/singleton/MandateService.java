@@ -1,6 +1,6 @@
 package io.gossip.services.singleton;
 
-import io.gossip.services.keyed.Scheduler;
+import io.gossip.services.Scheduler;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gossip.services.singleton;
 
 import io.gossip.member.StateEntry;
-import io.gossip.services.keyed.MinorityWait;
+import io.gossip.services.MinorityWait;
 import io.gossip.services.singleton.Marker.Phase;
 import java.util.Comparator;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.gossip.services.singleton;
 
+import io.gossip.services.Scheduler;
 import io.gossip.services.calls.CallSeries;
 import io.gossip.services.calls.Cause;
-import io.gossip.services.keyed.Scheduler;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,14 +1,14 @@
 package io.gossip.shareddata.replicated;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.internal.RecoverRequest;
 import io.gossip.isolation.Workers;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.node.runtime.NodeLinks;
 import io.gossip.node.runtime.NodeListener;
-import io.gossip.services.keyed.SeedSearch;
+import io.gossip.services.SeedSearch;
 import io.gossip.shareddata.nodes.InnerPeer;
 import io.gossip.shareddata.raft.model.ByteWriter;
 import io.vertx.core.Future;

@@ -1,11 +1,11 @@
 package io.gossip.shareddata.replicated;
 
-import io.gossip.assembly.Monitoring;
-import io.gossip.assembly.Monitoring.Scope;
-import io.gossip.assembly.PublishedReport;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.DataReport;
 import io.gossip.member.internal.Problem;
+import io.gossip.monitoring.Monitoring;
+import io.gossip.monitoring.Monitoring.Scope;
+import io.gossip.monitoring.PublishedReport;
 import io.gossip.shareddata.calls.DataCalls;
 import io.gossip.shareddata.calls.ObservedCalls;
 import java.util.List;

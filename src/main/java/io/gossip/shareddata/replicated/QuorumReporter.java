@@ -1,6 +1,5 @@
 package io.gossip.shareddata.replicated;
 
-import io.gossip.assembly.PublishedReport;
 import io.gossip.bus.FailureCode;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.Recovery;
@@ -9,6 +8,7 @@ import io.gossip.bus.StateJson;
 import io.gossip.bus.internal.RecoverRequest;
 import io.gossip.bus.internal.SharedDataEvent;
 import io.gossip.member.internal.Newest;
+import io.gossip.monitoring.PublishedReport;
 import io.gossip.shareddata.raft.Consensus;
 import io.gossip.shareddata.raft.model.DataConflict;
 import io.gossip.shareddata.raft.model.Group;

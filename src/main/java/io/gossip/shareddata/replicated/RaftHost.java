@@ -1,6 +1,5 @@
 package io.gossip.shareddata.replicated;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.internal.ClusterMessage;
 import io.gossip.bus.internal.DataProblems;
@@ -13,8 +12,9 @@ import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.PeerProblems;
 import io.gossip.member.internal.Problem;
-import io.gossip.services.keyed.MinorityWait;
-import io.gossip.services.keyed.Standing;
+import io.gossip.monitoring.Monitoring;
+import io.gossip.services.MinorityWait;
+import io.gossip.services.Standing;
 import io.gossip.shareddata.calls.ObservedCalls;
 import io.gossip.shareddata.nodes.ClusterNodes;
 import io.gossip.shareddata.nodes.FeatureLevel;

@@ -1,10 +1,10 @@
 package io.gossip.shareddata.replicated;
 
-import io.gossip.assembly.PublishedReport;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.internal.RecoverRequest;
 import io.gossip.member.Bytes;
-import io.gossip.services.keyed.SeedSearch;
+import io.gossip.monitoring.PublishedReport;
+import io.gossip.services.SeedSearch;
 import io.gossip.shareddata.raft.model.ByteWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

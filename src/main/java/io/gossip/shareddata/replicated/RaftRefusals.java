@@ -1,11 +1,11 @@
 package io.gossip.shareddata.replicated;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.internal.ClusterMessage;
 import io.gossip.bus.internal.JsonEnvelope;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.shareddata.calls.ObservedCalls;
 import io.gossip.shareddata.nodes.ClusterNodes;
 import io.gossip.shareddata.nodes.FeatureLevel;

@@ -1,8 +1,8 @@
 package io.gossip.shareddata.replicated;
 
-import io.gossip.assembly.Monitoring;
-import io.gossip.assembly.Monitoring.Scope;
 import io.gossip.bus.internal.DataReport;
+import io.gossip.monitoring.Monitoring;
+import io.gossip.monitoring.Monitoring.Scope;
 import io.gossip.shareddata.calls.DataCalls;
 import io.gossip.shareddata.calls.ObservedCalls;
 import io.gossip.shareddata.raft.Consensus;

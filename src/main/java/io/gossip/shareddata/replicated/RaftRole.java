@@ -1,7 +1,7 @@
 package io.gossip.shareddata.replicated;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.member.Bytes;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.node.runtime.NodeListener;
 import io.gossip.shareddata.calls.ObservedCalls;
 import io.vertx.core.Future;

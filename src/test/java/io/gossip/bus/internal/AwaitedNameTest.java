@@ -2,9 +2,9 @@ package io.gossip.bus.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.assembly.Monitoring;
-import io.gossip.services.keyed.MinorityWait;
-import io.gossip.services.keyed.Standing;
+import io.gossip.monitoring.Monitoring;
+import io.gossip.services.MinorityWait;
+import io.gossip.services.Standing;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 

@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.gossip.Slow;
 import io.gossip.assembly.LocalMember;
-import io.gossip.assembly.Monitoring;
-import io.gossip.assembly.Monitoring.Scope;
 import io.gossip.member.internal.Problem;
+import io.gossip.monitoring.Monitoring;
+import io.gossip.monitoring.Monitoring.Scope;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;

@@ -1,6 +1,5 @@
 package io.gossip.node.runtime;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.core.peer.Peer;
 import io.gossip.core.peer.PeerCodecs;
 import io.gossip.core.peer.PeerConfig;
@@ -11,6 +10,7 @@ import io.gossip.core.wire.MessageCodec;
 import io.gossip.core.wire.SerfCodec;
 import io.gossip.core.wire.SerfTags;
 import io.gossip.member.MemberAddress;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.UserState;

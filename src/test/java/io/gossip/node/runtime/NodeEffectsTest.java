@@ -4,7 +4,6 @@ import static io.gossip.bus.SampleMembers.event;
 import static io.gossip.bus.SampleMembers.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.EventHeard;
 import io.gossip.bus.MessageHeard;
 import io.gossip.bus.internal.ForeignTraffic;
@@ -20,6 +19,7 @@ import io.gossip.member.MemberState;
 import io.gossip.member.PartitionNews;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.node.stats.MonotonicClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

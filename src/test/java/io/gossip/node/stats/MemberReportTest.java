@@ -3,7 +3,6 @@ package io.gossip.node.stats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.SampleMembers;
 import io.gossip.bus.internal.ProblemJson;
 import io.gossip.member.Bytes;
@@ -16,6 +15,7 @@ import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
 import io.gossip.member.internal.Problem;
+import io.gossip.monitoring.Monitoring;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

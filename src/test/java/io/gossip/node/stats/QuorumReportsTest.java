@@ -2,7 +2,6 @@ package io.gossip.node.stats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.SampleMembers;
 import io.gossip.bus.SharedDataConflict;
@@ -15,6 +14,7 @@ import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
 import io.gossip.member.internal.QuorumStatus;
+import io.gossip.monitoring.Monitoring;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

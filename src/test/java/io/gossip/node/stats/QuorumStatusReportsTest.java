@@ -2,7 +2,6 @@ package io.gossip.node.stats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.internal.DataProblems;
 import io.gossip.bus.internal.VertxNode;
@@ -19,6 +18,7 @@ import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
 import io.gossip.member.internal.QuorumStatus;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.services.calls.CallKind;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -3,8 +3,6 @@ package io.gossip.node.stats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gossip.assembly.Monitoring;
-import io.gossip.assembly.Monitoring.Scope;
 import io.gossip.bus.QuorumLoss;
 import io.gossip.bus.SampleMembers;
 import io.gossip.bus.internal.DataReport;
@@ -19,6 +17,8 @@ import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
 import io.gossip.member.internal.Problem;
+import io.gossip.monitoring.Monitoring;
+import io.gossip.monitoring.Monitoring.Scope;
 import io.gossip.monitoring.health.Health;
 import io.gossip.monitoring.health.Observation;
 import io.gossip.monitoring.metrics.MetricValue;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.assembly.BuildInfo;
 import io.gossip.bus.PeerReads;
 import io.gossip.bus.Schemas;
 import io.gossip.member.Bytes;
+import io.gossip.monitoring.BuildInfo;
 import io.gossip.node.GossipOptions;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.runtime.EffectiveSettings;

@@ -2,6 +2,7 @@ package io.gossip.services.keyed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.services.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

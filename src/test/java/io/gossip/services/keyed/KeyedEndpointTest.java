@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
 import io.gossip.member.Bytes;
+import io.gossip.services.MinorityWait;
 import io.gossip.services.keyed.KeyedMessage.Claim;
 import io.gossip.services.keyed.KeyedMessage.Hello;
 import io.gossip.services.keyed.KeyedMessage.Hint;

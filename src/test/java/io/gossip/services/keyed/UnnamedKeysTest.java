@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.services.MinorityWait;
 import io.gossip.services.keyed.ScriptedCluster.Call;
 import io.gossip.services.keyed.ScriptedCluster.Node;
 import java.util.List;

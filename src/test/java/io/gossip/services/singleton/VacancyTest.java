@@ -2,10 +2,10 @@ package io.gossip.services.singleton;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.services.Scheduler;
 import io.gossip.services.calls.CallKind;
 import io.gossip.services.calls.CallRecorder;
 import io.gossip.services.calls.CallSeries;
-import io.gossip.services.keyed.Scheduler;
 import io.gossip.sim.VirtualTime;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.assembly.Monitoring;
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
@@ -10,6 +9,7 @@ import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
 import io.gossip.member.internal.Problem;
+import io.gossip.monitoring.Monitoring;
 import io.gossip.node.process.ProcessWatch;
 import io.gossip.node.runtime.NodeListener;
 import io.gossip.shareddata.nodes.InnerPeer;

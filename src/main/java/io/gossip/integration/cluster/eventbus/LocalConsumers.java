@@ -1,7 +1,7 @@
 package io.gossip.integration.cluster.eventbus;
 
-import io.gossip.assembly.BusRequests;
-import io.gossip.assembly.Drain;
+import io.gossip.assembly.shutdown.BusRequests;
+import io.gossip.assembly.shutdown.Drain;
 import io.gossip.member.internal.Printable;
 import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Context;

@@ -8,7 +8,7 @@ import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
 import io.gossip.node.runtime.NodeListener;
-import io.gossip.services.keyed.Scheduler;
+import io.gossip.services.Scheduler;
 import io.gossip.services.singleton.Marker;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

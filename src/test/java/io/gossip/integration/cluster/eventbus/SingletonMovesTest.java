@@ -12,7 +12,7 @@ import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
-import io.gossip.services.keyed.Scheduler;
+import io.gossip.services.Scheduler;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

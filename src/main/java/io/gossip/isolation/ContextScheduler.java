@@ -1,6 +1,6 @@
-package io.gossip.assembly;
+package io.gossip.isolation;
 
-import io.gossip.services.keyed.Scheduler;
+import io.gossip.services.Scheduler;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;

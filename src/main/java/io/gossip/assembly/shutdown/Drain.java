@@ -1,6 +1,7 @@
-package io.gossip.assembly;
+package io.gossip.assembly.shutdown;
 
-import io.gossip.assembly.BusRequests.Request;
+import io.gossip.assembly.shutdown.BusRequests.Request;
+import io.gossip.isolation.ContextScheduler;
 import io.gossip.isolation.Contexts;
 import io.gossip.services.keyed.Failure;
 import io.vertx.core.Context;

@@ -1,4 +1,4 @@
-package io.gossip.services.keyed;
+package io.gossip.services;
 
 /** The clock and the timers of one thread. */
 public interface Scheduler {

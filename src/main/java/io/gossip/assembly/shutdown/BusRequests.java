@@ -1,4 +1,4 @@
-package io.gossip.assembly;
+package io.gossip.assembly.shutdown;
 
 import io.gossip.isolation.Contexts;
 import io.gossip.isolation.TransparentInterceptor;
@@ -76,7 +76,7 @@ public final class BusRequests {
   private boolean observing;
   private volatile @Nullable Cluster cluster;
 
-  BusRequests(Vertx vertx) {
+  public BusRequests(Vertx vertx) {
     this.vertx = vertx;
   }
 

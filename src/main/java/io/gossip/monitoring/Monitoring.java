@@ -1,11 +1,11 @@
-package io.gossip.assembly;
+package io.gossip.monitoring;
 
 import io.gossip.bus.internal.DataReport;
 import io.gossip.isolation.Contexts;
 import io.gossip.member.internal.Problem;
+import io.gossip.services.SeedSearch;
 import io.gossip.services.calls.CallProblems;
 import io.gossip.services.calls.CallRecorder;
-import io.gossip.services.keyed.SeedSearch;
 import io.gossip.services.keyed.Settings;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

@@ -1,4 +1,4 @@
-package io.gossip.services.keyed;
+package io.gossip.services;
 
 /** Where a member stands in its cluster, as {@link MinorityWait} decides it. */
 public enum Standing {

@@ -1,4 +1,4 @@
-package io.gossip.assembly;
+package io.gossip.monitoring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package io.gossip.services.keyed;
+package io.gossip.services;
 
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;

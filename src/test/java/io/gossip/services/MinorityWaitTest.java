@@ -1,4 +1,4 @@
-package io.gossip.services.keyed;
+package io.gossip.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,11 +1,12 @@
-package io.gossip.assembly;
+package io.gossip.assembly.shutdown;
 
 import static io.gossip.Futures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gossip.assembly.Shutdown.PeerSteps;
-import io.gossip.assembly.Shutdown.Reason;
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.shutdown.Shutdown.PeerSteps;
+import io.gossip.assembly.shutdown.Shutdown.Reason;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;

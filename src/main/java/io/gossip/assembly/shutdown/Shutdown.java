@@ -1,12 +1,12 @@
-package io.gossip.assembly;
+package io.gossip.assembly.shutdown;
 
-import static io.gossip.assembly.Shutdown.Reason.CLOSE;
-import static io.gossip.assembly.Shutdown.Reason.LEAVE;
-import static io.gossip.assembly.Shutdown.Reason.MAINTENANCE;
-import static io.gossip.assembly.Shutdown.Reason.UNDEPLOY;
+import static io.gossip.assembly.shutdown.Shutdown.Reason.CLOSE;
+import static io.gossip.assembly.shutdown.Shutdown.Reason.LEAVE;
+import static io.gossip.assembly.shutdown.Shutdown.Reason.MAINTENANCE;
+import static io.gossip.assembly.shutdown.Shutdown.Reason.UNDEPLOY;
 
+import io.gossip.services.Scheduler;
 import io.gossip.services.keyed.Departure;
-import io.gossip.services.keyed.Scheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class Shutdown {
    * The steps that the owner of the peer carries out, on any thread.
    *
    * @param announce tells the other members of the leave or the maintenance window
-   * @param release completes {@link LocalMember#peerEnded}, for which the store waits
+   * @param release completes {@code LocalMember.peerEnded}, for which the store waits
    */
   public record PeerSteps(
       Supplier<Future<?>> handOverSharedData,

@@ -1,4 +1,4 @@
-package io.gossip.assembly;
+package io.gossip.monitoring;
 
 import io.gossip.isolation.Contexts;
 import io.gossip.isolation.VertxModules;

@@ -1,4 +1,4 @@
-package io.gossip.services.keyed;
+package io.gossip.services;
 
 /**
  * A peer's search for its cluster. It ends when the peer has joined and has the cluster's state, or

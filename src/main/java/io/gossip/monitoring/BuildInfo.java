@@ -1,4 +1,4 @@
-package io.gossip.assembly;
+package io.gossip.monitoring;
 
 import java.io.IOException;
 import java.io.InputStream;

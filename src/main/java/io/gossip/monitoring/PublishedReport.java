@@ -1,4 +1,4 @@
-package io.gossip.assembly;
+package io.gossip.monitoring;
 
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;

@@ -1,6 +1,5 @@
-package io.gossip.assembly;
+package io.gossip.bus.internal;
 
-import io.gossip.bus.internal.TransientKeys;
 import io.gossip.member.Member;
 import io.gossip.member.StateEntry;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
-package io.gossip.assembly;
+package io.gossip.monitoring;
 
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
+import io.gossip.services.MinorityWait;
+import io.gossip.services.Standing;
 import io.gossip.services.calls.Absence;
 import io.gossip.services.calls.CallSeries;
-import io.gossip.services.keyed.MinorityWait;
 import io.gossip.services.keyed.Settings;
-import io.gossip.services.keyed.Standing;
 import java.util.function.Consumer;
 
 /**
