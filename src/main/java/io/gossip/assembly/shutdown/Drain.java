@@ -3,7 +3,7 @@ package io.gossip.assembly.shutdown;
 import io.gossip.assembly.shutdown.BusRequests.Request;
 import io.gossip.isolation.ContextScheduler;
 import io.gossip.isolation.Contexts;
-import io.gossip.services.keyed.Failure;
+import io.gossip.services.Failure;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,6 +1,7 @@
 package io.gossip.services.keyed;
 
 import io.gossip.member.internal.Printable;
+import io.gossip.services.Failure;
 import io.gossip.services.MinorityWait;
 import io.gossip.services.keyed.Timers.Timer;
 import java.util.HashMap;

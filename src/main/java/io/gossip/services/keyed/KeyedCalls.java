@@ -1,5 +1,6 @@
 package io.gossip.services.keyed;
 
+import io.gossip.services.Failure;
 import io.gossip.services.calls.CallKind;
 import io.gossip.services.calls.CallSeries;
 import io.gossip.services.calls.CallSeries.LastFailure;

@@ -2,6 +2,7 @@ package io.gossip.services.keyed;
 
 import io.gossip.member.Bytes;
 import io.gossip.services.Arrival;
+import io.gossip.services.Failure;
 import io.gossip.services.calls.CallRecorder;
 import java.util.List;
 import java.util.function.Consumer;

@@ -5,6 +5,7 @@ import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.internal.Printable;
 import io.gossip.services.Arrival;
+import io.gossip.services.Failure;
 import io.gossip.services.MinorityWait;
 import io.gossip.services.Standing;
 import io.gossip.services.calls.CallSeries.LastFailure;

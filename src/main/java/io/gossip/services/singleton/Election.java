@@ -1,5 +1,6 @@
 package io.gossip.services.singleton;
 
+import io.gossip.services.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

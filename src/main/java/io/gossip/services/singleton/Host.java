@@ -3,6 +3,7 @@ package io.gossip.services.singleton;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
 import io.gossip.member.StateEntry;
+import io.gossip.services.Answer;
 import io.gossip.services.Arrival;
 import io.gossip.services.calls.CallRecorder;
 import java.lang.System.Logger.Level;

@@ -1,5 +1,6 @@
 package io.gossip.services.singleton;
 
+import io.gossip.services.Answer;
 import io.gossip.services.Scheduler;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package io.gossip.services.keyed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.services.Failure;
 import io.gossip.services.keyed.ScriptedCluster.Application;
 import io.gossip.services.keyed.ScriptedCluster.Call;
 import io.gossip.services.keyed.ScriptedCluster.Node;

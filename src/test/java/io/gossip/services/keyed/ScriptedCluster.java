@@ -8,6 +8,7 @@ import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.services.Failure;
 import io.gossip.services.SeedSearch;
 import io.gossip.services.calls.CallRecorder;
 import io.gossip.sim.VirtualTime;

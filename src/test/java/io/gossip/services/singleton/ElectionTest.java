@@ -2,6 +2,7 @@ package io.gossip.services.singleton;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.services.Answer;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package io.gossip.services.singleton;
+package io.gossip.services;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.gossip.services.keyed;
+package io.gossip.services;
 
 import org.jspecify.annotations.Nullable;
 
