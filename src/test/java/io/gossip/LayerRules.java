@@ -47,7 +47,7 @@ abstract class LayerRules {
           services: services.calls member
           services.keyed: services.calls services member
           services.singleton: services.calls services member
-          services.jobs: services.calls services member
+          services.jobs: services.singleton services.calls services member
           shareddata.raft: member
           sim: core.peer core.serf core.state core.protocol core.wire core.message member
           isolation: vertx services member
@@ -55,7 +55,8 @@ abstract class LayerRules {
           bus.wording: member
           bus: vertx bus.wording services.singleton services.keyed member
           monitoring: vertx bus services.keyed services.calls services member
-          assembly: vertx monitoring bus services.jobs services.singleton services.keyed services.calls services member
+          agreement: vertx
+          assembly: vertx agreement monitoring bus services.jobs services.singleton services.keyed services.calls services member
           monitoring.health.history: vertx bus services.singleton member
           monitoring.health: vertx monitoring.health.history bus member
           monitoring.metrics: vertx member
@@ -66,12 +67,11 @@ abstract class LayerRules {
           web: vertx client monitoring.metrics monitoring.health monitoring.health.history assembly monitoring bus config.input services.jobs services.singleton member
           composition: vertx web storage node
           config: vertx web storage node config.input member
-          agreement: vertx
           config.member: vertx agreement config web storage node config.input services.keyed member
           shareddata.encoding: vertx member
           shareddata: vertx shareddata.encoding config.member agreement config storage node assembly monitoring bus config.input shareddata.raft services.singleton services.keyed services.calls services member
           shareddata.sessions: vertx shareddata.encoding assembly member
-          testing: vertx shareddata.encoding agreement client assembly monitoring bus core.crdt services.singleton services.keyed services member
+          testing: vertx shareddata.encoding agreement client assembly monitoring bus core.crdt services.jobs services.singleton services.keyed services member
           integration: vertx client monitoring.metrics bus config.input member
           integration.cluster: vertx shareddata config.member agreement composition web storage node assembly monitoring bus config.input services.singleton services.keyed services.calls services member
           app: vertx shareddata.sessions shareddata config.member agreement config composition web client storage node assembly monitoring bus config.input services.jobs services member

@@ -36,9 +36,9 @@ public record KeyedStats(
 
   /** Returns the services that a member serves or sends to, by name. Thread-safe. */
   public static List<KeyedStats> of(LocalMember member) {
-    return member.services().stream()
+    return member.running().stream()
         .flatMap(services -> services.keyed.values().stream())
-        .map(LocalServices.Keyed::stats)
+        .map(LocalKeyed::stats)
         .sorted(Comparator.comparing(KeyedStats::service))
         .toList();
   }

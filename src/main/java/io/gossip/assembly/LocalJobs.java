@@ -8,8 +8,10 @@ import io.gossip.services.jobs.JobStatus;
 import io.gossip.services.jobs.Schedule;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
@@ -18,17 +20,10 @@ import org.jspecify.annotations.NullMarked;
 /** What a member reports about the scheduled jobs that it offers. Thread-safe. */
 @NullMarked
 public final class LocalJobs {
-  /** Each verticle instance has an offer, and the inactive ones read the record only at times. */
+  /** Only the oldest offer of a job reads its record, but an earlier one may still be ending. */
   private static final Comparator<JobStatus> BY_CURRENCY =
       Comparator.comparing(JobStatus::active)
           .thenComparingLong(job -> job.known() == null ? Long.MIN_VALUE : job.known().covered());
-
-  /** An offer to run a job. */
-  public interface Offer {
-    JobStatus status();
-
-    List<Problem> problems();
-  }
 
   private LocalJobs() {}
 
@@ -40,7 +35,7 @@ public final class LocalJobs {
   static JsonObject toJson(LocalMember member) {
     Map<String, JobStatus> byName = new TreeMap<>();
     offers(member)
-        .map(Offer::status)
+        .map(offer -> offer.runner().status())
         .forEach(job -> byName.merge(job.name(), job, BinaryOperator.maxBy(BY_CURRENCY)));
     JsonObject json = new JsonObject();
     byName.forEach(
@@ -52,8 +47,18 @@ public final class LocalJobs {
     return json;
   }
 
-  private static Stream<Offer> offers(LocalMember member) {
-    return member.services().stream().flatMap(services -> services.jobs.stream());
+  /** Returns the names of the offered jobs that this member does not run. */
+  public static Set<String> inactive(LocalMember member) {
+    Map<String, Boolean> active = new HashMap<>();
+    offers(member)
+        .map(offer -> offer.runner().status())
+        .forEach(job -> active.merge(job.name(), job.active(), Boolean::logicalOr));
+    active.values().removeIf(Boolean::booleanValue);
+    return active.keySet();
+  }
+
+  private static Stream<LocalJob> offers(LocalMember member) {
+    return member.running().stream().flatMap(services -> services.jobs.stream());
   }
 
   private static JsonObject encode(JobRecord job) {

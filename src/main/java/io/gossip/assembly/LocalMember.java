@@ -6,7 +6,6 @@ import io.gossip.assembly.shutdown.Shutdown.Reason;
 import io.gossip.bus.internal.PeerStatus;
 import io.gossip.isolation.Contexts;
 import io.gossip.monitoring.Monitoring;
-import io.gossip.services.Arrival;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -14,12 +13,11 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -34,10 +32,12 @@ import org.jspecify.annotations.Nullable;
 public final class LocalMember implements Shareable {
   private record Peer(AttachedPeer attached, Promise<Void> ended) {}
 
-  private final Monitoring monitoring = new Monitoring();
+  private final Monitoring monitoring;
   private final KeyChanges keyChanges = new KeyChanges();
   private final DeliveryHolds deliveryHolds = new DeliveryHolds();
   private final Map<Vertx, LocalServices> services = new ConcurrentHashMap<>();
+  private final List<MemberServices> running = new CopyOnWriteArrayList<>();
+  private final AtomicReference<@Nullable ServiceLink> link = new AtomicReference<>();
   private final Map<Vertx, Supplier<JsonObject>> stores = new ConcurrentHashMap<>();
   private final AtomicReference<@Nullable Peer> peer = new AtomicReference<>();
   private final AtomicReference<@Nullable MemberCalls> calls = new AtomicReference<>();
@@ -45,9 +45,14 @@ public final class LocalMember implements Shareable {
   private final AtomicReference<@Nullable Context> application = new AtomicReference<>();
   private volatile @Nullable MemberCalls fakeCalls;
   private volatile boolean node;
-  private volatile boolean sharesData;
+  private volatile @Nullable ServiceData serviceData;
 
   public LocalMember() {
+    this(new Monitoring());
+  }
+
+  public LocalMember(Monitoring monitoring) {
+    this.monitoring = monitoring;
     monitoring.sections().add(stats -> ServiceStats.addTo(stats, this));
     monitoring.report(() -> LocalJobs.problems(this));
   }
@@ -60,15 +65,16 @@ public final class LocalMember implements Shareable {
   /** Returns the services of a Vert.x instance, which stay the same if its member changes. */
   public static LocalServices servicesIn(Vertx vertx, String prefix) {
     LocalServices known = of(vertx, prefix).services.get(vertx);
-    return known == null ? addServices(vertx, prefix) : known;
+    return known == null ? addServicesIn(vertx, prefix) : known;
   }
 
-  private static synchronized LocalServices addServices(Vertx vertx, String prefix) {
-    return of(vertx, prefix).services.computeIfAbsent(vertx, LocalMember::createServices);
+  private static synchronized LocalServices addServicesIn(Vertx vertx, String prefix) {
+    LocalMember member = of(vertx, prefix);
+    return member.services.computeIfAbsent(vertx, member::createServices);
   }
 
-  private static LocalServices createServices(Vertx vertx) {
-    LocalServices created = new LocalServices(vertx);
+  private LocalServices createServices(Vertx vertx) {
+    LocalServices created = new LocalServices(vertx, this);
     PeerSteps none = new PeerSteps(Future::succeededFuture);
     Contexts.onClose(vertx, () -> LocalShutdown.run(vertx, Reason.CLOSE, List.of(created), none));
     return created;
@@ -79,7 +85,10 @@ public final class LocalMember implements Shareable {
     synchronized (LocalMember.class) {
       LocalMember previous = registry(vertx).put(prefix, this);
       if (previous != null && !previous.equals(this)) {
-        services.computeIfAbsent(vertx, previous.services::remove);
+        LocalServices moved = services.computeIfAbsent(vertx, previous.services::remove);
+        if (moved != null) {
+          moved.running().moveTo(this);
+        }
       }
     }
   }
@@ -109,8 +118,32 @@ public final class LocalMember implements Shareable {
   }
 
   /** Returns a live view of the services in all Vert.x instances. */
-  Collection<LocalServices> services() {
-    return services.values();
+  List<MemberServices> running() {
+    return running;
+  }
+
+  /** Adds the services of an application. */
+  public MemberServices addServices(MemberServices.Platform platform) {
+    MemberServices added = new MemberServices(platform, this);
+    running.add(added);
+    return added;
+  }
+
+  /** Gives the services a peer, before its first event. */
+  public ServiceLink connect(MemberPeer offered) {
+    ServiceLink connected = new ServiceLink(this, offered, serviceData);
+    link.set(connected);
+    return connected;
+  }
+
+  void disconnect(ServiceLink connected) {
+    if (link.compareAndSet(connected, null)) {
+      running.forEach(each -> each.view.listAgain());
+    }
+  }
+
+  @Nullable ServiceLink link() {
+    return link.get();
   }
 
   /** Returns the calls to other members, or null if no peer is deployed. */
@@ -149,14 +182,14 @@ public final class LocalMember implements Shareable {
     return () -> data.compareAndSet(offered, null);
   }
 
-  /** Sets whether the member has shared data, with or without the cluster manager. */
-  public void sharesData(boolean value) {
-    sharesData = value;
+  /** Sets the shared data for the services of the next peer; null if it has none. */
+  public void sharesData(@Nullable ServiceData offered) {
+    serviceData = offered;
   }
 
   /** Whether a real peer runs without shared data. */
   public boolean lacksSharedData() {
-    return peer.get() != null && !sharesData;
+    return peer.get() != null && serviceData == null;
   }
 
   /** See {@link MemberData#handOver}. */
@@ -196,19 +229,6 @@ public final class LocalMember implements Shareable {
             attached.ended.complete();
           }
         });
-  }
-
-  /**
-   * Waits until the peer has joined its seeds, and holds the state that another member had after
-   * this call. Succeeds at once without a peer or seeds, or if its start has waited.
-   *
-   * @return fails if no seed responds in time or the peer stops. May complete on any thread
-   */
-  public Future<Void> joined() {
-    Peer current = peer.get();
-    return current == null || node
-        ? Future.succeededFuture()
-        : current.attached.inStep().timeout(Arrival.CATCH_UP_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Returns the real peer, if one is deployed. */
@@ -258,6 +278,6 @@ public final class LocalMember implements Shareable {
 
   /** Runs the {@link Shutdown}, and fails only if its announcement does. */
   public Future<Void> stop(Vertx vertx, Reason reason, PeerSteps steps) {
-    return LocalShutdown.run(vertx, reason, services(), steps);
+    return LocalShutdown.run(vertx, reason, services.values(), steps);
   }
 }

@@ -1,82 +1,54 @@
 package io.gossip.assembly;
 
 import io.gossip.assembly.shutdown.BusRequests;
-import io.gossip.assembly.shutdown.Shutdown.Singleton;
-import io.gossip.services.keyed.Departure;
-import io.gossip.services.keyed.KeyedMember;
-import io.gossip.services.singleton.Candidate;
+import io.gossip.isolation.ContextLoop;
+import io.gossip.isolation.Contexts;
+import io.gossip.member.internal.Printable;
+import io.gossip.services.Loop;
+import io.gossip.services.ServiceLog;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
+import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The part of a {@link LocalMember} that runs in one Vert.x instance. Thread-safe. */
 @NullMarked
 public final class LocalServices {
-  /** A keyed service. */
-  public interface Keyed {
-    /** Runs a task on the only thread that may use the {@link #member}. */
-    void run(Runnable task);
-
-    KeyedMember member();
-
-    KeyedStats stats();
-
-    /** Returns equal objects for one executor. */
-    Departure.Service departing(Executor callbacks);
-  }
-
   /** Connects this instance to the cluster manager's peer, which is bound to this host and port. */
   public record Relay(String host, int port, Supplier<Future<?>> release) {}
 
-  final Map<String, Keyed> keyed = new ConcurrentHashMap<>();
-  final Set<Singleton> singletons = ConcurrentHashMap.newKeySet();
-  final Map<String, Candidate> candidates = new ConcurrentHashMap<>();
-  final Set<LocalJobs.Offer> jobs = ConcurrentHashMap.newKeySet();
-  private final Map<String, Integer> candidacies = new ConcurrentHashMap<>();
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final MemberServices running;
   private final AtomicReference<@Nullable Relay> relay = new AtomicReference<>();
   private final RequestPort requestPort = new RequestPort();
   private final BusRequests requests;
 
-  LocalServices(Vertx vertx) {
+  LocalServices(Vertx vertx, LocalMember member) {
     this.requests = new BusRequests(vertx);
+    this.running = member.addServices(new VertxPlatform(vertx));
   }
 
-  /** Returns a keyed service, which starts with its first use. */
-  public Keyed keyed(String name, Supplier<Keyed> start) {
-    return keyed.computeIfAbsent(name, first -> start.get());
+  /** Returns a log of services, whose messages can contain the names that users have chosen. */
+  public static ServiceLog logOf(Class<?> api) {
+    Logger logger = LoggerFactory.getLogger(api);
+    return (level, message, cause) -> {
+      String line = Printable.of(message);
+      switch (level) {
+        case ERROR -> logger.error(line, cause);
+        case WARNING -> logger.warn(line, cause);
+        default -> logger.info(line, cause);
+      }
+    };
   }
 
-  /** Adds an offer, and returns an action that removes it. */
-  public Runnable addSingleton(Singleton offer) {
-    singletons.add(offer);
-    return () -> singletons.remove(offer);
-  }
-
-  /** Lists the one candidate for a singleton, and returns an action that removes it. */
-  public Runnable addCandidate(String name, Candidate candidate) {
-    candidates.put(name, candidate);
-    return () -> candidates.remove(name, candidate);
-  }
-
-  /** Adds an offer, and returns an action that removes it. */
-  public Runnable addJob(LocalJobs.Offer offer) {
-    jobs.add(offer);
-    return () -> jobs.remove(offer);
-  }
-
-  /** Changes the number of elections for a task, and returns the new number. */
-  public int countCandidacies(String task, int change) {
-    Integer count =
-        candidacies.merge(
-            task, change, (before, added) -> before + added == 0 ? null : before + added);
-    return count == null ? 0 : count;
+  public MemberServices running() {
+    return running;
   }
 
   public BusRequests requests() {
@@ -89,5 +61,27 @@ public final class LocalServices {
 
   public AtomicReference<@Nullable Relay> relay() {
     return relay;
+  }
+
+  private record VertxPlatform(Vertx vertx) implements MemberServices.Platform {
+    @Override
+    public Loop newLoop() {
+      return new ContextLoop(Contexts.detached(vertx));
+    }
+
+    @Override
+    public MemberClock clock() {
+      return MemberClock.SYSTEM;
+    }
+
+    @Override
+    public long random() {
+      return RANDOM.nextLong();
+    }
+
+    @Override
+    public boolean stopping() {
+      return Contexts.closing(vertx);
+    }
   }
 }

@@ -35,16 +35,13 @@ final class LocalShutdown implements Shutdown.Services {
   }
 
   @Override
-  public List<Shutdown.Singleton> singletons() {
-    return services.stream().flatMap(each -> each.singletons.stream()).toList();
+  public List<LocalOffer> singletons() {
+    return services.stream().flatMap(each -> each.running().offers().stream()).toList();
   }
 
   @Override
   public List<Departure.Service> keyed() {
-    return services.stream()
-        .flatMap(each -> each.keyed.values().stream())
-        .map(service -> service.departing(thread))
-        .toList();
+    return services.stream().flatMap(each -> each.running().departing(thread).stream()).toList();
   }
 
   @Override

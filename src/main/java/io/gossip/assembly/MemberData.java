@@ -23,7 +23,7 @@ public interface MemberData {
 
   /** A fake has a clock of its own. */
   default MemberClock clock() {
-    return SystemClock.SYSTEM;
+    return MemberClock.SYSTEM;
   }
 
   /** The time of the {@link #clock} in epoch milliseconds. */

@@ -14,21 +14,17 @@ public final class ServiceStats {
    */
   public static JsonObject addTo(JsonObject stats, LocalMember member) {
     for (KeyedStats service : KeyedStats.of(member)) {
-      addTo(stats, service);
+      field(stats, "keyed").put(service.service(), encode(service));
     }
-    for (LocalServices services : member.services()) {
-      new TreeMap<>(services.candidates)
+    for (MemberServices services : member.running()) {
+      new TreeMap<>(services.candidacies)
           .forEach(
               (name, each) ->
-                  field(stats, "singletons").put(name, each.deploymentID().isPresent()));
+                  field(stats, "singletons")
+                      .put(name, each.candidate().runningSince().isPresent()));
     }
     JsonObject jobs = LocalJobs.toJson(member);
     return jobs.isEmpty() ? stats : stats.put("jobs", jobs);
-  }
-
-  /** Adds one service to the field {@code keyed}. */
-  public static void addTo(JsonObject stats, KeyedStats service) {
-    field(stats, "keyed").put(service.service(), encode(service));
   }
 
   private static JsonObject field(JsonObject stats, String name) {

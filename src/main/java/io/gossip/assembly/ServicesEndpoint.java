@@ -1,6 +1,5 @@
 package io.gossip.assembly;
 
-import io.gossip.assembly.LocalServices.Keyed;
 import io.gossip.bus.internal.KeyedFigures;
 import io.gossip.isolation.JsonFormat;
 import io.gossip.member.Bytes;
@@ -85,19 +84,19 @@ public final class ServicesEndpoint implements MemberCalls.Endpoint {
   }
 
   private Future<JsonObject> read(JsonObject request, Function<KeyedMember, JsonObject> reader) {
-    Keyed service = all(each -> each.keyed).get(request.getString("service", ""));
+    LocalKeyed service = all(each -> each.keyed).get(request.getString("service", ""));
     return service == null ? Future.succeededFuture(new JsonObject()) : read(service, reader);
   }
 
-  private static <T> Future<T> read(Keyed service, Function<KeyedMember, T> reader) {
+  private static <T> Future<T> read(LocalKeyed service, Function<KeyedMember, T> reader) {
     Promise<T> result = Promise.promise();
     service.run(() -> Future.succeededFuture(service.member()).map(reader).onComplete(result));
     return result.future();
   }
 
-  private <T> Map<String, T> all(Function<LocalServices, Map<String, T>> kind) {
+  private <T> Map<String, T> all(Function<MemberServices, Map<String, T>> kind) {
     Map<String, T> all = new HashMap<>();
-    local.services().stream().map(kind).forEach(all::putAll);
+    local.running().stream().map(kind).forEach(all::putAll);
     return all;
   }
 
@@ -116,8 +115,8 @@ public final class ServicesEndpoint implements MemberCalls.Endpoint {
               JsonObject services = new JsonObject();
               reads.forEach(read -> services.put(read.result().getKey(), read.result().getValue()));
               JsonObject candidates = new JsonObject();
-              all(each -> each.candidates)
-                  .forEach((name, each) -> candidates.put(name, singleton(name, each)));
+              all(each -> each.candidacies)
+                  .forEach((name, each) -> candidates.put(name, singleton(name, each.candidate())));
               return JsonObject.of(
                   "keyed", services, "singletons", candidates, "jobs", LocalJobs.toJson(local));
             });

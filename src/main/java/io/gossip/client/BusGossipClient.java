@@ -29,7 +29,6 @@ import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.PartitionNews;
 import io.gossip.services.singleton.Election;
-import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -112,18 +111,14 @@ final class BusGossipClient implements GossipClient {
     if (bytes == 0 || bytes > Election.MAX_TASK_BYTES) {
       throw OptionRule.broken("task", "be 1 to " + Election.MAX_TASK_BYTES + " bytes long", task);
     }
-    return new Leadership(host(vertx.getOrCreateContext()), task).start();
-  }
-
-  private SingletonHost host(Context context) {
-    return new SingletonHost(context, this, bus, addresses);
+    return new Leadership(vertx.getOrCreateContext(), addresses.prefix(), task).start();
   }
 
   @Override
   public Future<SingletonDeployment> singleton(
       String name, Supplier<? extends Deployable> verticle, SingletonOptions options) {
     given("verticle", verticle);
-    return offer(name, options, mandate -> verticle.get());
+    return offer(name, options, _ -> verticle.get());
   }
 
   @Override
@@ -133,19 +128,20 @@ final class BusGossipClient implements GossipClient {
     if (!given("options", options).isExclusive()) {
       throw OptionRule.broken("exclusive", "be true for exclusiveSingleton", false);
     }
-    return offer(name, options, mandate -> verticle.apply(SingletonOffer.fence(mandate)));
+    return offer(name, options, verticle);
   }
 
   private Future<SingletonDeployment> offer(
-      String name, SingletonOptions options, Function<Mandate, Deployable> verticle) {
+      String name, SingletonOptions options, LongFunction<? extends Deployable> verticle) {
     given("name", name);
     given("options", options);
-    return new SingletonOffer(host(Contexts.detached(vertx)), name, options, verticle).open();
+    return SingletonOffer.open(
+        vertx, addresses.prefix(), name, new SingletonOptions(options), verticle);
   }
 
   @Override
   public KeyedService keyed(String name) {
-    return KeyedRuntime.service(vertx, this, addresses.prefix(), name);
+    return KeyedRuntime.service(vertx, addresses.prefix(), name);
   }
 
   @Override

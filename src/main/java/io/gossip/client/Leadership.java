@@ -1,8 +1,13 @@
 package io.gossip.client;
 
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.LocalServices;
+import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.client.internal.SafeHandlers;
+import io.gossip.isolation.ContextLoop;
 import io.gossip.isolation.Contexts;
 import io.gossip.member.internal.Printable;
+import io.gossip.services.ServiceHost;
 import io.gossip.services.singleton.Election;
 import io.gossip.services.singleton.Grant;
 import io.vertx.core.Context;
@@ -28,10 +33,14 @@ public final class Leadership implements Registration {
   private volatile Runnable removeHook = () -> {};
   private volatile boolean withdrawn;
 
-  Leadership(SingletonHost host, String task) {
-    this.context = host.context();
+  Leadership(Context context, String prefix, String task) {
+    this.context = context;
     this.task = task;
-    this.election = new Election(host, task, true, this::changed);
+    ServiceHost host =
+        LocalMember.servicesIn(context.owner(), prefix)
+            .running()
+            .host(new ContextLoop(context), LocalServices.logOf(Leadership.class));
+    this.election = new Election(host, SingletonMarker.JSON, task, true, this::changed);
   }
 
   Leadership start() {
@@ -48,13 +57,13 @@ public final class Leadership implements Registration {
     return close();
   }
 
-  static Mandate mandate(String task, Grant grant) {
+  private Mandate mandate(Grant grant) {
     return grant.agreed() ? new Mandate.Agreed(task, grant.fence()) : new Mandate.Likely(task);
   }
 
   /** Returns the current mandate, or empty if this process is not the leader. */
   public Optional<Mandate> mandate() {
-    return election.grant().map(grant -> mandate(task, grant));
+    return election.grant().map(this::mandate);
   }
 
   /**
@@ -89,7 +98,7 @@ public final class Leadership implements Registration {
   }
 
   private void changed(Optional<Grant> grant) {
-    reported = grant.map(granted -> mandate(task, granted));
+    reported = grant.map(this::mandate);
     handlers.forEach(handler -> SafeHandlers.on(reported, handler));
   }
 }

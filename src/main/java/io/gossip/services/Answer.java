@@ -6,12 +6,10 @@ import org.jspecify.annotations.Nullable;
  * The response to a request for a mandate.
  *
  * @param fence the fencing token if the mandate is granted
- * @param cause the reason for a failure, if known
+ * @param failure why there is no decision
  */
-public record Answer(Kind kind, long fence, @Nullable Throwable cause) {
+public record Answer(Kind kind, long fence, @Nullable Failure failure) {
   public static final Answer REFUSED = new Answer(Kind.REFUSED, 0, null);
-  public static final Answer NO_CONSENSUS = new Answer(Kind.NO_CONSENSUS, 0, null);
-  public static final Answer NOT_SERVED = new Answer(Kind.NOT_SERVED, 0, null);
 
   /** The kinds of response. */
   public enum Kind {
@@ -20,11 +18,8 @@ public record Answer(Kind kind, long fence, @Nullable Throwable cause) {
     /** Another candidate leads, or the lock was not acquired in time. */
     REFUSED,
 
-    /** The node has no shared data with fenced locks. */
+    /** The member has no shared data with fenced locks. */
     NO_CONSENSUS,
-
-    /** The member has no mandate service, or it has not started yet. */
-    NOT_SERVED,
 
     /** The outcome is unknown. */
     FAILED
@@ -34,7 +29,8 @@ public record Answer(Kind kind, long fence, @Nullable Throwable cause) {
     return new Answer(Kind.GRANTED, fence, null);
   }
 
-  public static Answer failed(Throwable cause) {
-    return new Answer(Kind.FAILED, 0, cause);
+  public static Answer failed(Failure failure) {
+    return new Answer(
+        failure.code() == Failure.CONFLICT ? Kind.NO_CONSENSUS : Kind.FAILED, 0, failure);
   }
 }

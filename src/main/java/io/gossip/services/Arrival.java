@@ -5,26 +5,14 @@ import java.util.function.Consumer;
 /** Holds a keyed service or a singleton back until its member knows who else may run it. */
 public final class Arrival {
   /**
-   * The limit of {@link Host#catchUp}. It also gives seeds that refuse connections the time to
-   * start.
+   * The limit of {@link ServiceHost#catchUp}. It also gives seeds that refuse connections the time
+   * to start.
    */
   public static final long CATCH_UP_MILLIS = 5_000;
 
   private static final long POLL_MILLIS = 100;
 
-  /** A service's access to the join of its peer. */
-  public interface Host extends Scheduler {
-    SeedSearch seedSearch();
-
-    /**
-     * Waits until the peer has joined its seeds and holds the state that another member had after
-     * this call. Reports false after {@link #CATCH_UP_MILLIS}, and true at once if there are no
-     * seeds to wait for.
-     */
-    void catchUp(Consumer<Boolean> done);
-  }
-
-  private final Host host;
+  private final ServiceHost host;
   private final MinorityWait wait;
   private final Consumer<String> log;
 
@@ -33,7 +21,7 @@ public final class Arrival {
    *
    * @param log receives warnings that lack their subject, the service
    */
-  public Arrival(Host host, MinorityWait wait, Consumer<String> log) {
+  public Arrival(ServiceHost host, MinorityWait wait, Consumer<String> log) {
     this.host = host;
     this.wait = wait;
     this.log = log;

@@ -1,38 +1,21 @@
 package io.gossip.shareddata;
 
-import io.gossip.integration.cluster.Agreement;
+import io.gossip.assembly.ServiceData;
 import io.gossip.node.runtime.SharedDataAdmin;
 import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.shareddata.Lock;
-import java.util.Objects;
-import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Where a node keeps its maps, locks and counters. The defaults are those of a backend that keeps
  * no data on the node. Thread-safe unless a method says otherwise.
  */
-interface Backend {
+interface Backend extends ServiceData.Source {
   /** The field {@code backend} of {@code gossip.cluster}. */
   String name();
 
-  /** The maps, locks and counters; {@code null} if the node has none. */
-  @Nullable Agreement agreement();
-
   /** Executes the requests of operators. */
   SharedDataAdmin admin(InnerPeer peer);
-
-  /** Acquires a lock for a candidate, which expects an answer within the timeout. */
-  default Future<Lock> lockWithin(String name, long timeoutMillis) {
-    return Objects.requireNonNull(agreement()).lock(name, timeoutMillis);
-  }
-
-  /** The origin of the Raft group, which a merge or a recovery changes; empty without Raft. */
-  default Future<OptionalLong> origin() {
-    return Future.succeededFuture(OptionalLong.empty());
-  }
 
   /** See {@code GossipClusterManager#ready}. */
   default Future<Boolean> ready() {

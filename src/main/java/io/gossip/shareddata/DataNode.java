@@ -1,11 +1,13 @@
 package io.gossip.shareddata;
 
 import io.gossip.assembly.MemberData;
+import io.gossip.assembly.ServiceData;
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
 import io.gossip.member.Bytes;
 import io.gossip.monitoring.Monitoring;
+import io.gossip.services.Loop;
 import io.gossip.services.MinorityWait;
 import io.gossip.shareddata.calls.ObservedCalls;
 import io.gossip.shareddata.encoding.LengthLimit;
@@ -49,6 +51,7 @@ public final class DataNode implements MemberData {
   private final RaftRole role;
   private final @Nullable String raftRemedy;
   private final Backend backend;
+  private final ServiceData services;
   private volatile String id = "";
   private volatile Runnable withdrawReports = () -> {};
   private volatile Runnable withdrawReadiness = () -> {};
@@ -57,6 +60,7 @@ public final class DataNode implements MemberData {
   /**
    * Creates a node. Add {@code nodes} and then {@link #role} to the listeners of the peer.
    *
+   * @param mandates see {@link ServiceData}
    * @param own the application's backend; {@code null} for Raft
    * @throws IllegalArgumentException if the options contradict each other
    */
@@ -66,6 +70,7 @@ public final class DataNode implements MemberData {
       ClusterNodes nodes,
       Monitoring monitoring,
       RaftAgreement.Promises promises,
+      Loop mandates,
       @Nullable Agreement own) {
     this.peer = peer;
     this.nodes = nodes;
@@ -85,6 +90,7 @@ public final class DataNode implements MemberData {
       this.backend =
           new RaftBackend(new RaftAgreement(promises, host, options.getHandoverMillis()), host);
     }
+    this.services = new ServiceData(mandates, backend);
     monitoring.expectedNodes(options.getExpectNodes());
   }
 
@@ -123,7 +129,9 @@ public final class DataNode implements MemberData {
    * @param description an encoded {@link VertxNode}
    */
   public Future<Void> announce(Bytes description) {
-    return peer.setEverywhere(VertxNode.KEY, role.describe(description)).mapEmpty();
+    return peer.setEverywhere(VertxNode.KEY, role.describe(description))
+        .onSuccess(_ -> services.open())
+        .mapEmpty();
   }
 
   /** See {@code GossipClusterManager#ready}. */
@@ -149,6 +157,7 @@ public final class DataNode implements MemberData {
     peer.run(() -> peer.after(limit, () -> done.tryFail(late)), done::tryFail);
     // A custom agreement may throw here, especially if it was never started.
     usersStopped
+        .transform(_ -> services.resignAll())
         .transform(now -> backend.leave(raftMillis))
         .onComplete(done::tryComplete, done::tryFail);
     return done.future();
@@ -156,6 +165,7 @@ public final class DataNode implements MemberData {
 
   /** Stops the replica, and releases the data directory. May be called again. */
   public Future<Void> close() {
+    services.resignAll();
     return peer.call(role::close);
   }
 
@@ -245,6 +255,10 @@ public final class DataNode implements MemberData {
    */
   public @Nullable Agreement agreement() {
     return backend.agreement();
+  }
+
+  public ServiceData services() {
+    return services;
   }
 
   Backend backend() {

@@ -57,13 +57,12 @@ public final class DataOnlyNode {
   /**
    * Hands over in what the application's own stop has left of {@code handoverMillis}, so that the
    * member leaves before its process is killed.
-   *
-   * @param usersStopped see {@link DataNode#handOver}
    */
-  public Future<Void> handOver(Future<?> usersStopped) {
+  public Future<Void> handOver() {
     Long since = stoppingSince;
     long limit = options.getHandoverMillis();
     long remaining = since == null ? limit : limit - (monitoring.now() - since);
-    return data.handOver(usersStopped, Math.max(remaining, Math.min(limit, MIN_HANDOVER_MILLIS)));
+    return data.handOver(
+        Future.succeededFuture(), Math.max(remaining, Math.min(limit, MIN_HANDOVER_MILLIS)));
   }
 }

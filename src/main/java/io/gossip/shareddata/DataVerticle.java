@@ -12,7 +12,6 @@ import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
@@ -72,7 +71,6 @@ public final class DataVerticle implements Deployable {
     private final LocalMember member;
     private final PeerData data;
     private final DataOnlyNode node;
-    private final DataRequests requests;
     private final InnerPeer peer;
     private boolean deployed;
 
@@ -83,15 +81,13 @@ public final class DataVerticle implements Deployable {
       ClusterNodes nodes = new ClusterNodes();
       this.data = new PeerData(options, nodes, member, vertx, own);
       this.node = new DataOnlyNode(data.node(), member.monitoring(), options);
-      this.requests = new DataRequests(vertx, data.node());
       List<NodeListener> listeners = new ArrayList<>(List.of(nodes));
       listeners.addAll(data.listeners());
       this.peer = new InnerPeer(options, listeners, context);
     }
 
     Future<Void> start() {
-      Promise<Void> started = Promise.promise();
-      requests.serve(new LocalBus(vertx), peer.addresses(), started.future());
+      new LocalBus(vertx).serve(peer.addresses().lead(), data.node().services()::lead);
       List<Runnable> withdrawals =
           List.of(
               member.useData(this),
@@ -106,7 +102,6 @@ public final class DataVerticle implements Deployable {
       return joined
           .compose(done -> peer.call(() -> data.node().startAgreement(vertx, null)))
           .compose(done -> peer.call(() -> node.announce(peer.node().run(), peer.node().address())))
-          .onComplete(started)
           .recover(cause -> peer.call(this::stop).transform(left -> Future.failedFuture(cause)));
     }
 
@@ -134,13 +129,7 @@ public final class DataVerticle implements Deployable {
       if (data.node().id().isEmpty()) {
         return data.close(); // The join has failed, so the agreement has not started.
       }
-      Future<Void> resigned =
-          peer.call(
-              () -> {
-                requests.close();
-                return Future.succeededFuture();
-              });
-      return node.handOver(resigned)
+      return node.handOver()
           .transform(handedOver -> data.close())
           .andThen(closed -> peer.leaving());
     }

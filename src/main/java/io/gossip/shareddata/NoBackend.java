@@ -4,6 +4,7 @@ import io.gossip.integration.cluster.Agreement;
 import io.gossip.node.runtime.SharedDataAdmin;
 import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Future;
+import io.vertx.core.shareddata.Lock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,11 @@ record NoBackend(String remedy) implements Backend {
   @Override
   public @Nullable Agreement agreement() {
     return null;
+  }
+
+  @Override
+  public Future<Lock> lockWithin(String name, long timeoutMillis) {
+    return Future.failedFuture(new UnsupportedOperationException(DataNode.REMEDY));
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.gossip.shareddata;
 import io.gossip.assembly.LocalMember;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
+import io.gossip.isolation.ContextLoop;
+import io.gossip.isolation.Contexts;
 import io.gossip.node.runtime.NodeListener;
 import io.gossip.shareddata.nodes.ClusterNodes;
 import io.gossip.shareddata.nodes.InnerPeer;
@@ -45,6 +47,7 @@ public final class PeerData {
             nodes,
             member.monitoring(),
             ((VertxInternal) application)::promise,
+            new ContextLoop(Contexts.detached(application)),
             own);
   }
 
@@ -60,7 +63,7 @@ public final class PeerData {
    */
   public Future<Void> start(InnerPeer peer, Supplier<Future<?>> startPeer) {
     raftPeer.use(peer);
-    member.sharesData(node.agreement() != null);
+    member.sharesData(node.agreement() == null ? null : node.services());
     opened = openDirectory(peer);
     return opened
         .compose(read -> startPeer.get().mapEmpty())
@@ -97,7 +100,7 @@ public final class PeerData {
   void withdraw() {
     node.withdraw();
     member.joinedAsNode(false);
-    member.sharesData(false);
+    member.sharesData(null);
   }
 
   public DataNode node() {

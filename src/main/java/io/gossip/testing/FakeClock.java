@@ -1,13 +1,12 @@
 package io.gossip.testing;
 
-import static io.gossip.assembly.SystemClock.SYSTEM;
-
 import io.gossip.assembly.MemberClock;
+import io.gossip.isolation.ContextScheduler;
 import io.gossip.isolation.Contexts;
+import io.gossip.services.Scheduler;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -16,6 +15,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -41,6 +41,7 @@ final class FakeClock implements MemberClock {
   private record Advance(long until, Promise<Instant> done) {}
 
   private final Context context;
+  private final BooleanSupplier electing;
   private final NavigableSet<Timer> timers =
       new TreeSet<>(
           Comparator.<Timer>comparingLong(timer -> timer.time)
@@ -51,8 +52,14 @@ final class FakeClock implements MemberClock {
   private volatile long time;
   private volatile boolean manual;
 
-  FakeClock(Context context) {
+  /**
+   * Creates a clock.
+   *
+   * @param electing whether a job is about to be elected, which takes real time
+   */
+  FakeClock(Context context, BooleanSupplier electing) {
     this.context = context;
+    this.electing = electing;
   }
 
   @Override
@@ -61,13 +68,13 @@ final class FakeClock implements MemberClock {
   }
 
   @Override
-  public Runnable at(Vertx vertx, long due, Runnable action) {
+  public Runnable at(Scheduler unused, long due, Runnable action) {
     Timer timer = new Timer(due, order.incrementAndGet(), action);
     change(
         () -> {
           timers.add(timer);
           if (!manual) {
-            timer.cancelSystemTimer = SYSTEM.at(vertx, due, () -> fire(timer));
+            timer.cancelSystemTimer = SYSTEM.at(new ContextScheduler(), due, () -> fire(timer));
           }
         });
     return () ->
@@ -118,6 +125,11 @@ final class FakeClock implements MemberClock {
 
   private void proceed() {
     while (holds.get() == 0) {
+      if (!advances.isEmpty() && electing.getAsBoolean()) {
+        Runnable release = hold();
+        context.owner().setTimer(1, _ -> release.run());
+        return;
+      }
       long until = advances.isEmpty() ? time : advances.getFirst().until;
       if (!timers.isEmpty() && timers.first().time <= until) {
         time = Math.max(time, timers.first().time);

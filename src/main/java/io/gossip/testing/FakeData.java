@@ -1,9 +1,17 @@
 package io.gossip.testing;
 
+import io.gossip.assembly.LocalJobs;
+import io.gossip.assembly.LocalMember;
 import io.gossip.assembly.MemberData;
+import io.gossip.assembly.ServiceData;
+import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.integration.cluster.Agreement;
+import io.gossip.isolation.ContextLoop;
 import io.gossip.isolation.Contexts;
 import io.gossip.member.Bytes;
+import io.gossip.services.jobs.JobRecord;
+import io.gossip.services.singleton.MandateService;
+import io.gossip.services.singleton.Marker;
 import io.gossip.shareddata.encoding.LengthLimit;
 import io.gossip.shareddata.encoding.SummedCounter;
 import io.vertx.core.Context;
@@ -14,6 +22,7 @@ import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
@@ -26,14 +35,16 @@ import org.jspecify.annotations.Nullable;
  * the application nor another fake uses. Guarded by the fake peer's lock.
  */
 @NullMarked
-final class FakeData implements MemberData, Agreement {
+final class FakeData implements MemberData, Agreement, ServiceData.Source {
   private static final String CLOSED = "This node has left its cluster";
 
   private final String prefix = "io.gossip.testing/" + UUID.randomUUID() + "/";
   private final Object peerLock;
   private final Vertx vertx;
   private final FakeMembers members;
+  private final FakeState state;
   private final FakeRaft raft;
+  private final ServiceData services;
   private final FakeLocks locks;
   private final FakeClock clock;
   private final Map<String, Map<Bytes, FakeMap.Stored>> maps = new ConcurrentHashMap<>();
@@ -41,16 +52,82 @@ final class FakeData implements MemberData, Agreement {
   /** Belongs to no verticle, because an undeployment would cancel the timers of TTLs and locks. */
   private final Context context;
 
+  private volatile boolean electsLeaders;
   private boolean closed;
 
-  FakeData(Object peerLock, Vertx vertx, FakeMembers members, FakeRaft raft) {
+  FakeData(
+      Object peerLock,
+      Vertx vertx,
+      LocalMember member,
+      FakeMembers members,
+      FakeState state,
+      FakeRaft raft) {
     this.peerLock = peerLock;
     this.vertx = vertx;
     this.members = members;
+    this.state = state;
     this.raft = raft;
     this.context = Contexts.detached(vertx);
     this.locks = new FakeLocks(this, vertx, raft::nextToken);
-    this.clock = new FakeClock(context);
+    this.clock = new FakeClock(context, () -> electsJobs(member));
+    this.services = new ServiceData(new ContextLoop(context), this);
+    services.open();
+  }
+
+  ServiceData services() {
+    return services;
+  }
+
+  @Override
+  public Agreement agreement() {
+    return this;
+  }
+
+  /** Whether {@code GossipClient.leader} finds shared data. Singletons and jobs always do. */
+  boolean electsLeaders() {
+    return electsLeaders;
+  }
+
+  void electLeaders() {
+    electsLeaders = true;
+  }
+
+  @Override
+  public Future<Lock> lockWithin(String name, long timeoutMillis) {
+    if (!name.startsWith(MandateService.LOCK_PREFIX)) {
+      return lock(name, timeoutMillis);
+    }
+    return electsLeaders || name.startsWith(MandateService.LOCK_PREFIX + Marker.PREFIX)
+        ? lock(name, timeoutMillis)
+        : Future.failedFuture(new UnsupportedOperationException("consensus is not enabled"));
+  }
+
+  @Override
+  public Future<OptionalLong> origin() {
+    return Future.succeededFuture(OptionalLong.of(0));
+  }
+
+  /** Whether a lock is a mandate that this peer cannot have now. */
+  boolean withheld(String lock) {
+    if (!lock.startsWith(MandateService.LOCK_PREFIX)) {
+      return false;
+    }
+    synchronized (peerLock) {
+      return refusal() != null
+          || state.all(lock.substring(MandateService.LOCK_PREFIX.length())).stream()
+              .filter(entry -> !entry.peer().equals(FakeGossip.SELF) && members.live(entry.peer()))
+              .anyMatch(entry -> SingletonMarker.of(entry).isPresent());
+    }
+  }
+
+  /** Applies a change that may affect which mandates are {@link #withheld}. */
+  void checkMandates() {
+    run(locks::checkMandates);
+  }
+
+  private boolean electsJobs(LocalMember member) {
+    String prefix = MandateService.LOCK_PREFIX + Marker.PREFIX + JobRecord.PREFIX;
+    return LocalJobs.inactive(member).stream().anyMatch(job -> !withheld(prefix + job));
   }
 
   @Override
@@ -121,9 +198,10 @@ final class FakeData implements MemberData, Agreement {
         : new TimeoutException("Shared data call timed out: " + FakeRaft.NO_MAJORITY);
   }
 
-  /** No lock can be granted without a quorum, but the holders keep theirs for the recovery. */
+  /** No lock can be granted without a quorum. Only leaders lose theirs before the recovery. */
   void quorumLost() {
     run(locks::timeOutWaiters);
+    checkMandates();
   }
 
   /** Locks belong to one run of a member. The other members keep the maps and counters. */
@@ -133,6 +211,7 @@ final class FakeData implements MemberData, Agreement {
 
   void close() {
     closed = true;
+    services.resignAll();
     endRun();
   }
 

@@ -173,9 +173,9 @@ public final class FakeGossip {
   }
 
   /**
-   * Simulates elections by consensus, as on a member with shared data. Leaders and {@code
-   * exclusiveSingleton} then get fencing tokens, and exclusive singletons and keyed services stop
-   * during {@link #loseQuorum}. Call it before deploying the application.
+   * Gives {@code GossipClient.leader} mandates with fencing tokens, as on a member with shared
+   * data. Exclusive singletons and keyed services always have them. Call it before deploying the
+   * application.
    */
   public FakeGossip enableConsensus() {
     peer.enableConsensus();
@@ -206,9 +206,10 @@ public final class FakeGossip {
 
   /**
    * Reports a lost Raft quorum in the statistics until the application or the test recovers.
-   * Meanwhile, {@linkplain #enableConsensus mandates} end, and calls of {@code Gossip.sharedData()}
-   * fail at once with a {@code TimeoutException} and have no effect. The data and the held locks
-   * outlast the loss. {@code vertx.sharedData()} is not affected.
+   * Meanwhile, exclusive services stop, {@linkplain #enableConsensus agreed mandates} end, and
+   * calls of {@code Gossip.sharedData()} fail at once with a {@code TimeoutException} and have no
+   * effect. The data and the held locks outlast the loss. {@code vertx.sharedData()} is not
+   * affected.
    *
    * @param missing the unreachable voters, at least one
    */

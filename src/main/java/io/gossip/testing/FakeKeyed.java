@@ -6,7 +6,6 @@ import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.StateJson;
 import io.gossip.bus.internal.KeyedAnnouncement;
 import io.gossip.bus.internal.KeyedBodies;
-import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.client.ActiveKey;
 import io.gossip.client.KeyedOptions;
 import io.gossip.client.KeyedRequest;
@@ -38,8 +37,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keyed services of fake members, and the rosters of exclusive ones. Each fake server is a real
- * endpoint, so keys move as they do in a cluster. Guarded by the fake peer's lock.
+ * The keyed services of fake members. Each fake server is a real endpoint, so keys move as they do
+ * in a cluster. Guarded by the fake peer's lock.
  */
 @NullMarked
 final class FakeKeyed implements MemberCalls {
@@ -60,7 +59,6 @@ final class FakeKeyed implements MemberCalls {
   private final FakeState state;
   private final KeyedBodies bodies;
   private final Map<Address, Endpoint> endpoints = new HashMap<>();
-  private final Map<String, JsonObject> rosters = new HashMap<>();
   private long lastSession;
 
   FakeKeyed(Object lock, Vertx vertx, FakeMembers members, FakeState state) {
@@ -69,16 +67,6 @@ final class FakeKeyed implements MemberCalls {
     this.members = members;
     this.state = state;
     this.bodies = new KeyedBodies(vertx.eventBus());
-  }
-
-  JsonObject roster(JsonObject request) {
-    String service = KeyedRosters.service(request);
-    JsonObject roster = rosters.getOrDefault(service, KeyedRosters.empty());
-    if (KeyedRosters.replaces(request, roster)) {
-      roster = KeyedRosters.replacement(request, KeyedRosters.token(roster) + 1);
-      rosters.put(service, roster);
-    }
-    return KeyedRosters.reply(roster, true);
   }
 
   void addServer(String member, String service, Function<KeyedRequest, @Nullable Object> handler) {

@@ -31,13 +31,28 @@ final class FakeLocks {
   }
 
   Future<Lock> acquire(String name, long timeoutMillis) {
-    if (!holders.containsKey(name)) {
+    if (isFree(name)) {
       return Future.succeededFuture(grant(name));
     }
     Waiter waiter = new Waiter(name, Promise.promise());
     waiters.add(waiter);
     long timer = vertx.setTimer(Math.max(1, timeoutMillis), due -> fail(waiter, timeout()));
     return waiter.result.future().andThen(ended -> vertx.cancelTimer(timer));
+  }
+
+  private boolean isFree(String name) {
+    return !holders.containsKey(name) && !data.withheld(name);
+  }
+
+  /** Takes the mandates that are withheld from their leaders, and grants those that are free. */
+  void checkMandates() {
+    for (Grant holder : List.copyOf(holders.values())) {
+      if (data.withheld(holder.name)) {
+        holder.revoked = true;
+        holders.remove(holder.name);
+      }
+    }
+    waiters.stream().map(Waiter::name).distinct().toList().forEach(this::passOn);
   }
 
   void timeOutWaiters() {
@@ -69,10 +84,10 @@ final class FakeLocks {
     return grant;
   }
 
-  private void passOn(Grant released) {
-    if (holders.remove(released.name, released)) {
+  private void passOn(String name) {
+    if (isFree(name)) {
       waiters.stream()
-          .filter(waiter -> waiter.name.equals(released.name))
+          .filter(waiter -> waiter.name.equals(name))
           .findFirst()
           .ifPresent(
               next -> {
@@ -86,6 +101,9 @@ final class FakeLocks {
     private final String name;
     private final long fence;
 
+    /** Its leader learns this even without a quorum, so that a test need not wait for the lease. */
+    private volatile boolean revoked;
+
     Grant(String name, long fence) {
       this.name = name;
       this.fence = fence;
@@ -98,12 +116,19 @@ final class FakeLocks {
 
     @Override
     public Future<Boolean> held() {
-      return data.call(() -> Future.succeededFuture(equals(holders.get(name))));
+      return revoked
+          ? Future.succeededFuture(false)
+          : data.call(() -> Future.succeededFuture(equals(holders.get(name))));
     }
 
     @Override
     public void release() {
-      data.run(() -> passOn(this));
+      data.run(
+          () -> {
+            if (holders.remove(name, this)) {
+              passOn(name);
+            }
+          });
     }
   }
 }

@@ -31,26 +31,33 @@ final class FakeMembers {
   private static final int FIRST_PORT = 7946;
 
   private final Map<String, Member> members = new LinkedHashMap<>();
-  private final Consumer<JsonObject> publish;
+  private final Consumer<MemberEvent> publish;
   private final String self;
-  private Consumer<Member> follower = member -> {};
   private String run = newRun();
   private long seq;
   private int ports = FIRST_PORT;
 
   /**
-   * Starts with this peer as the only member.
+   * Creates an empty list.
    *
    * @param publish receives each member event
    */
-  FakeMembers(String self, Consumer<JsonObject> publish) {
+  FakeMembers(String self, Consumer<MemberEvent> publish) {
     this.self = self;
     this.publish = publish;
+  }
+
+  /** Adds this peer as the only member. */
+  void start() {
     change(MemberEventType.JOIN, member(self, Map.of(), 1), "");
   }
 
   JsonObject list() {
     return MemberJson.encodeList(run, seq, members.values());
+  }
+
+  List<Member> all() {
+    return List.copyOf(members.values());
   }
 
   List<Member> present() {
@@ -61,11 +68,6 @@ final class FakeMembers {
   boolean live(String name) {
     Member member = members.get(name);
     return member != null && member.state().present() && member.state() != MemberState.LEAVING;
-  }
-
-  /** Sets a listener that is called after each event. */
-  void follow(Consumer<Member> listener) {
-    follower = listener;
   }
 
   Member self() {
@@ -196,10 +198,7 @@ final class FakeMembers {
     Attempt refusal = new Attempt(now(), Evidence.Way.CONNECT, "", Evidence.Outcome.REFUSED, 0);
     Evidence evidence =
         type == MemberEventType.FAILED ? Evidence.NONE.with(List.of(refusal)) : Evidence.NONE;
-    publish.accept(
-        MemberJson.encode(
-            new MemberEvent(run, ++seq, now(), type, member, counts(), reason, evidence)));
-    follower.accept(member);
+    publish.accept(new MemberEvent(run, ++seq, now(), type, member, counts(), reason, evidence));
   }
 
   private Member member(String name, Map<String, String> tags, long incarnation) {

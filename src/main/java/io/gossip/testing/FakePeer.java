@@ -1,6 +1,7 @@
 package io.gossip.testing;
 
 import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.ServiceLink;
 import io.gossip.assembly.ServiceStats;
 import io.gossip.assembly.shutdown.Shutdown.PeerSteps;
 import io.gossip.assembly.shutdown.Shutdown.Reason;
@@ -24,10 +25,9 @@ import io.gossip.bus.internal.DecommissionRequest;
 import io.gossip.bus.internal.DirectRequest;
 import io.gossip.bus.internal.EventRequest;
 import io.gossip.bus.internal.ForceLeaveRequest;
-import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.bus.internal.KeysRequest;
-import io.gossip.bus.internal.LeadRequest;
 import io.gossip.bus.internal.LocalBus;
+import io.gossip.bus.internal.MemberJson;
 import io.gossip.bus.internal.MessageRequest;
 import io.gossip.bus.internal.Operation;
 import io.gossip.bus.internal.RecoverRequest;
@@ -43,8 +43,10 @@ import io.gossip.bus.internal.StateSetRequest;
 import io.gossip.bus.internal.SuspendedKeys;
 import io.gossip.bus.internal.TalkRequests;
 import io.gossip.bus.internal.WatchesAnswer;
+import io.gossip.isolation.ContextScheduler;
 import io.gossip.member.Bytes;
 import io.gossip.member.Member;
+import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
@@ -109,6 +111,7 @@ final class FakePeer {
   private final FakeData data;
   private final Runnable withdrawCalls;
   private final Runnable withdrawData;
+  private final ServiceLink link;
   private final List<MessageConsumer<?>> served = new ArrayList<>();
   private final List<FakeGossip.SentMessage> sent = new ArrayList<>();
 
@@ -117,28 +120,45 @@ final class FakePeer {
       new LinkedHashMap<>();
 
   private long lamport;
-  private @Nullable FakeMandates mandates;
 
   FakePeer(Vertx vertx, Addresses addresses, String self) {
     this.vertx = vertx;
     this.bus = new LocalBus(vertx);
     this.addresses = addresses;
     this.self = self;
-    this.members = new FakeMembers(self, event -> bus.publish(addresses.members(), event));
-    this.state = new FakeState(self, members::live, entry -> bus.publish(addresses.state(), entry));
-    members.follow(state::memberChanged);
+    this.members = new FakeMembers(self, this::publish);
+    this.state = new FakeState(self, members::live, this::publish);
     this.raft = new FakeRaft(self, bus, addresses);
     this.keyed = new FakeKeyed(this, vertx, members, state);
     this.withdrawCalls = member().useFake(keyed);
-    this.data = new FakeData(this, vertx, members, raft);
+    this.data = new FakeData(this, vertx, member(), members, state, raft);
     this.withdrawData = member().useData(data);
+    member().sharesData(data.services());
+    synchronized (this) {
+      this.link = member().connect(new FakeServicePeer(this));
+      members.start();
+    }
     for (Operation operation : Operation.values()) {
       Function<Object, Future<JsonObject>> handler = handler(operation);
       if (handler != null) {
         served.add(bus.serve(operation.address(addresses.prefix()), handler));
       }
     }
-    served.add(bus.serve(KeyedRosters.address(addresses.prefix()), atomic(this::roster)));
+  }
+
+  private void publish(MemberEvent event) {
+    bus.publish(addresses.members(), MemberJson.encode(event));
+    link.changed(event);
+    state.memberChanged(event.member());
+    data.checkMandates();
+  }
+
+  private void publish(StateEntry entry) {
+    bus.publish(addresses.state(), StateJson.encode(entry));
+    link.changed(entry);
+    if (!entry.peer().equals(self)) {
+      data.checkMandates();
+    }
   }
 
   private LocalMember member() {
@@ -235,18 +255,10 @@ final class FakePeer {
   }
 
   synchronized void enableConsensus() {
-    if (mandates == null) {
-      FakeMandates created = new FakeMandates(members, state, raft);
-      mandates = created;
-      served.add(bus.serve(addresses.lead(), atomic(body -> created.serve(LeadRequest.of(body)))));
+    if (!data.electsLeaders()) {
+      data.electLeaders();
+      served.add(bus.serve(addresses.lead(), data.services()::lead));
     }
-  }
-
-  private JsonObject roster(Object request) {
-    if (mandates != null && !raft.hasQuorum()) {
-      throw FailureCode.NO_ANSWER.failure(FakeRaft.NO_MAJORITY);
-    }
-    return keyed.roster((JsonObject) request);
   }
 
   synchronized void runSingleton(String member, String name) {
@@ -255,13 +267,12 @@ final class FakePeer {
     }
     String key = Marker.PREFIX + name;
     long term =
-        state.list().entries().stream()
-            .filter(entry -> entry.key().equals(key))
+        state.all(key).stream()
             .flatMap(entry -> SingletonMarker.of(entry).stream())
             .mapToLong(Marker::term)
             .max()
             .orElse(0);
-    Marker running = new Marker(Marker.Phase.RUNNING, term + 1, mandates != null);
+    Marker running = new Marker(Marker.Phase.RUNNING, term + 1, data.electsLeaders());
     state.set(member, key, StateJson.bytes(SingletonMarker.toJson(running)), 0, "");
   }
 
@@ -339,6 +350,8 @@ final class FakePeer {
   }
 
   synchronized Future<Void> close() {
+    link.close();
+    member().sharesData(null);
     withdrawCalls.run();
     withdrawData.run();
     data.close();
@@ -356,7 +369,7 @@ final class FakePeer {
   }
 
   /** Runs an action, unless this peer has left the cluster. */
-  private JsonObject here(Supplier<JsonObject> action) {
+  <T> T here(Supplier<T> action) {
     if (!members.self().state().present()) {
       throw FailureCode.NOT_STARTED.failure("this peer has left the cluster; rejoin first");
     }
@@ -717,7 +730,7 @@ final class FakePeer {
     if (request.ttlMillis() > 0) {
       data.clock()
           .at(
-              vertx,
+              new ContextScheduler(),
               data.now() + request.ttlMillis(),
               () ->
                   locked(

@@ -43,7 +43,7 @@ final class FakeRaft {
     return loss;
   }
 
-  /** Returns the fencing token for the next lock or mandate. Needs no lock. */
+  /** Returns the fencing token for the next lock. Needs no lock. */
   long nextToken() {
     return lastToken.incrementAndGet();
   }

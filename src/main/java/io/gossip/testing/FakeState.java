@@ -1,6 +1,5 @@
 package io.gossip.testing;
 
-import io.gossip.bus.StateJson;
 import io.gossip.bus.StateList;
 import io.gossip.bus.internal.StatePublisher;
 import io.gossip.bus.internal.StateRequests;
@@ -13,7 +12,6 @@ import io.gossip.member.Member;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
 import io.gossip.member.internal.LimitExceeded;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,12 +39,10 @@ final class FakeState {
    * @param live whether a member is alive or suspect
    * @param publish receives each change
    */
-  FakeState(String self, Predicate<String> live, Consumer<JsonObject> publish) {
+  FakeState(String self, Predicate<String> live, Consumer<StateEntry> publish) {
     this.self = self;
     this.live = live;
-    this.publisher =
-        new StatePublisher(
-            entry -> live.test(entry.peer()), entry -> publish.accept(StateJson.encode(entry)));
+    this.publisher = new StatePublisher(entry -> live.test(entry.peer()), publish);
   }
 
   /**
@@ -99,6 +95,11 @@ final class FakeState {
 
   Optional<StateEntry> get(String owner, String key) {
     return Optional.ofNullable(owners.getOrDefault(owner, Map.of()).get(key));
+  }
+
+  /** Returns the entries of all members for one key. */
+  List<StateEntry> all(String key) {
+    return owners.keySet().stream().flatMap(owner -> get(owner, key).stream()).toList();
   }
 
   /** False if there is no such key. */

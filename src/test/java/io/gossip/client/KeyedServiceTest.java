@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -573,12 +574,39 @@ class KeyedServiceTest {
     echo();
     await(gossip.close());
     until(() -> stats().state().equals("idle"));
-    assertFails(service.request("k", 1), Outcome.NOT_RUN, 503, "no handler is registered");
+    assertFails(service.request("k", 1), Outcome.NOT_RUN, 503, "no peer is running");
     Future<?> refused = client.keyed("t").serve(key -> null, (a, b) -> null, (a, b) -> null);
     assertEquals(503, assertThrows(ReplyException.class, () -> await(refused)).failureCode());
 
     FakeGossip.create(vertx);
     assertEquals(1, call("k", 1));
+  }
+
+  @Test
+  @Slow
+  void anExclusiveServiceStopsWithoutAQuorum() throws Exception {
+    await(serve(new KeyedOptions(), (_, request) -> succeededFuture(request.body())));
+    assertEquals(1, call("k", 1));
+    gossip.loseQuorum("b", "c");
+    Waiting.until(
+        vertx,
+        30,
+        () ->
+            service
+                .request("k", 1)
+                .timeout(1, TimeUnit.SECONDS)
+                .transform(result -> succeededFuture(result.failed())),
+        failed -> failed);
+    gossip.recover();
+    Waiting.until(
+        vertx,
+        30,
+        () ->
+            service
+                .request("k", 1)
+                .timeout(1, TimeUnit.SECONDS)
+                .transform(result -> succeededFuture(result.failed())),
+        failed -> !failed);
   }
 
   @Test

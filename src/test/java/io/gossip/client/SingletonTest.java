@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.OnOldestVertx;
 import io.gossip.Slow;
 import io.gossip.bus.internal.SingletonMarker;
+import io.gossip.node.GossipOptions;
+import io.gossip.node.GossipVerticle;
 import io.gossip.node.Waiting;
 import io.gossip.services.singleton.Marker;
 import io.gossip.services.singleton.Move;
@@ -29,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -111,7 +112,7 @@ class SingletonTest {
   void aLeaderWaitsForTheMemberThatRunsTheSingleton() throws Exception {
     gossip.join("z");
     gossip.singleton("z", "job");
-    SingletonDeployment job = await(client.singleton("job", this::job));
+    SingletonDeployment job = await(client.singleton("job", this::job, NotExclusive.singleton()));
     awaitPhase(Marker.Phase.CLAIMING);
     gossip.suspect("z");
     assertEquals(Optional.of("z"), job.member());
@@ -122,7 +123,7 @@ class SingletonTest {
 
   @Test
   void theOlderOfTwoInstancesStops() throws Exception {
-    await(client.singleton("job", this::job));
+    await(client.singleton("job", this::job, NotExclusive.singleton()));
     awaitPhase(Marker.Phase.RUNNING);
     gossip.join("z");
     gossip.singleton("z", "job");
@@ -296,19 +297,44 @@ class SingletonTest {
   }
 
   @Test
-  void anExclusiveSingletonDoesNotRunWithoutConsensus() throws Exception {
-    AtomicInteger created = new AtomicInteger();
+  void anExclusiveSingletonThatPrecedesAMemberWithoutSharedDataDoesNotRun() throws Exception {
+    await(gossip.close());
+    await(client.singleton("job", this::job));
     await(
-        client.exclusiveSingleton(
-            "job", token -> events.verticle("job " + created.incrementAndGet(), 1)));
-    awaitPhase(Marker.Phase.FAILED);
-    assertEquals(0, created.get());
+        vertx.deployVerticle(new GossipVerticle(new GossipOptions().setPort(0).setStorage(false))));
+    Waiting.until(
+        vertx,
+        30,
+        () ->
+            client
+                .state()
+                .get("singleton.job")
+                .map(SingletonMarker::of)
+                .otherwise(Optional.empty()),
+        marker -> marker.filter(own -> own.phase() == Marker.Phase.FAILED).isPresent());
+    assertEquals(List.of(), events.remaining());
+  }
+
+  @Test
+  @Slow
+  void aSingletonWithDefaultOptionsRunsOnlyWhileItsMemberHasTheMandate() throws Exception {
+    gossip.join("z");
+    gossip.singleton("z", "job");
+    SingletonDeployment job = await(client.singleton("job", this::job));
+    awaitValue(Optional.of("z"), job::member);
+    gossip.fail("z");
+    assertEquals("start job", events.next());
+    gossip.loseQuorum("b", "c");
+    assertEquals("stopped job", events.next());
+    gossip.recover();
+    assertEquals("start job", events.next());
+    gossip.join("z");
+    assertEquals("stopped job", events.next());
   }
 
   @Test
   @Slow
   void anExclusiveSingletonStopsWithoutAQuorumAndReturnsWithAGreaterToken() throws Exception {
-    gossip.enableConsensus();
     await(client.exclusiveSingleton("job", token -> events.verticle("token " + token, 1)));
     assertEquals("start token 1", events.next());
     gossip.loseQuorum("b", "c");

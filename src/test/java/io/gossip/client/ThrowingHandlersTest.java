@@ -15,9 +15,9 @@ import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
+import io.gossip.testing.FakeGossip;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -98,22 +98,19 @@ class ThrowingHandlersTest {
   @Test
   @Slow
   void aLeaderWhoseHandlerThrowsKeepsTheMandate() throws Exception {
-    CountDownLatch confirmed = new CountDownLatch(3);
-    vertx
-        .eventBus()
-        .localConsumer(
-            Addresses.DEFAULT.lead(),
-            request -> {
-              request.reply(new JsonObject().put("leads", true).put("fence", 1L));
-              confirmed.countDown();
-            });
-    GossipClient.create(vertx)
-        .leader("cron")
-        .onChange(
-            mandate -> {
-              throw new IllegalStateException("a mistake");
-            });
-    assertTrue(confirmed.await(10, TimeUnit.SECONDS), "it is asked for no more");
+    FakeGossip.create(vertx).enableConsensus();
+    CountDownLatch elected = new CountDownLatch(1);
+    Leadership leadership =
+        GossipClient.create(vertx)
+            .leader("cron")
+            .onChange(
+                mandate -> {
+                  elected.countDown();
+                  throw new IllegalStateException("a mistake");
+                });
+    assertTrue(elected.await(10, TimeUnit.SECONDS));
+    vertx.timer(3_500).await(); // longer than a lease
+    assertTrue(leadership.mandate().isPresent(), "it is asked for no more");
   }
 
   @Test

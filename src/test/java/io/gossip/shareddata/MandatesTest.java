@@ -2,18 +2,18 @@ package io.gossip.shareddata;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.assembly.ServiceData;
 import io.gossip.bus.internal.LeadRequest;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.FencedLock;
+import io.gossip.services.Loop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,12 +23,10 @@ class MandatesTest {
   private static final JsonObject LEADS = new JsonObject().put("leads", true).put("fence", 7L);
   private static final JsonObject DOES_NOT = new JsonObject().put("leads", false);
 
-  private final Vertx vertx = Vertx.vertx();
   private final Promise<Lock> granted = Promise.promise();
   private final Promise<Boolean> held = Promise.promise();
-  private final Mandates mandates =
-      new Mandates(
-          new Mandates.Timers(vertx), new ExternalBackend(new OneLock(granted.future()), () -> 0));
+  private final ServiceData mandates =
+      new ServiceData(new Inline(), new ExternalBackend(new OneLock(granted.future()), () -> 0));
   private int released;
 
   private final class Task implements FencedLock {
@@ -65,17 +63,35 @@ class MandatesTest {
     }
   }
 
-  @AfterEach
-  void close() throws Exception {
-    vertx.close().await(10, TimeUnit.SECONDS);
+  /** Runs tasks at once, and no timers. */
+  private static final class Inline implements Loop {
+    @Override
+    public long now() {
+      return 0;
+    }
+
+    @Override
+    public Runnable after(long millis, Runnable action) {
+      return () -> {};
+    }
+
+    @Override
+    public void later(Runnable task) {
+      task.run();
+    }
+  }
+
+  @BeforeEach
+  void open() {
+    mandates.open();
   }
 
   private Future<JsonObject> asks() {
-    return mandates.serve(new LeadRequest("cron", "me", false).toJson());
+    return mandates.lead(new LeadRequest("cron", "me", false).toJson());
   }
 
   private void ends() {
-    assertEquals(DOES_NOT, mandates.serve(new LeadRequest("cron", "me", true).toJson()).result());
+    assertEquals(DOES_NOT, mandates.lead(new LeadRequest("cron", "me", true).toJson()).result());
   }
 
   @Test
@@ -88,9 +104,9 @@ class MandatesTest {
   }
 
   @Test
-  void aStoppedRelayGrantsNoMandate() {
+  void aLeavingMemberGrantsNoMandate() {
     Future<JsonObject> answer = asks();
-    mandates.close();
+    mandates.resignAll();
     granted.complete(new Task());
     assertEquals(DOES_NOT, answer.result());
     assertEquals(1, released);

@@ -1,6 +1,8 @@
 package io.gossip.stack;
 
-import io.gossip.assembly.ServiceStats;
+import io.gossip.assembly.LocalMember;
+import io.gossip.assembly.LocalOffer;
+import io.gossip.assembly.MemberServices;
 import io.gossip.assembly.shutdown.Shutdown;
 import io.gossip.assembly.shutdown.Shutdown.PeerSteps;
 import io.gossip.assembly.shutdown.Shutdown.Reason;
@@ -15,22 +17,24 @@ import io.gossip.monitoring.health.Observation;
 import io.gossip.node.runtime.NodeListener;
 import io.gossip.node.stats.MemberReport;
 import io.gossip.node.stats.PeerStats;
-import io.gossip.services.Arrival;
+import io.gossip.services.Loop;
 import io.gossip.services.Scheduler;
 import io.gossip.services.SeedSearch;
-import io.gossip.services.keyed.KeyedMember;
+import io.gossip.services.ServiceLog;
+import io.gossip.services.keyed.Departure;
 import io.gossip.sim.SimPeer;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** One run of the application with all its layers. They share the event loop of its peer. */
 final class AppProcess implements Scheduler, Shutdown.Services {
+  static final int VERTICLE_INSTANCES = 4;
+
   private static final long READINESS_MILLIS = 500;
 
   final Cluster cluster;
@@ -40,6 +44,8 @@ final class AppProcess implements Scheduler, Shutdown.Services {
   final GossipLayer gossip;
   final Monitoring monitoring = new Monitoring(this::monotonicTime);
   final MemberReport report;
+  final ServiceLayer serviceLayer;
+  final MemberServices services;
 
   /** The conflicts and discards that its member has published. */
   final List<SharedDataEvent> dataEvents = new ArrayList<>();
@@ -56,10 +62,12 @@ final class AppProcess implements Scheduler, Shutdown.Services {
   /** Vert.x closes the event bus before its cluster manager leaves. No response arrives then. */
   boolean busClosed;
 
+  boolean vertxClosing;
+
+  private final Executor thread = this::run;
   private final SimPeer host;
   private final long clockOrigin;
   private final Consumer<String> search;
-  private SingletonLayer singleton;
   private Future<?> started;
   private boolean up = true;
   private boolean ready;
@@ -80,6 +88,8 @@ final class AppProcess implements Scheduler, Shutdown.Services {
         new MemberReport(
             monitoring, gossip::now, gossip::setOrDelete, recovery -> {}, dataEvents::add);
     this.node = cluster.setup.clustered() ? new ClusterLayer(this) : null;
+    this.serviceLayer = new ServiceLayer(this);
+    this.services = serviceLayer.connect(new LocalMember(monitoring));
     gossip.listen(
         new NodeListener() {
           @Override
@@ -113,9 +123,8 @@ final class AppProcess implements Scheduler, Shutdown.Services {
 
   private void startApplication() {
     keyed = new KeyedLayer(this);
-    monitoring.sections().add(stats -> ServiceStats.addTo(stats, keyed.stats()));
     if (machine.server) {
-      singleton = new SingletonLayer(this);
+      cluster.jobs.offer(this);
     }
     if (node != null) {
       cluster.writers.start(this);
@@ -135,11 +144,6 @@ final class AppProcess implements Scheduler, Shutdown.Services {
                 after(READINESS_MILLIS, this::probe);
               }
             });
-  }
-
-  /** Returns whether the peer has joined in time. A node has already waited. */
-  Future<Boolean> catchUp() {
-    return node == null ? gossip.joined(Arrival.CATCH_UP_MILLIS) : timer(0).map(true);
   }
 
   SeedSearch seedSearch() {
@@ -165,6 +169,7 @@ final class AppProcess implements Scheduler, Shutdown.Services {
   }
 
   private Future<?> closeVertx() {
+    vertxClosing = true;
     if (node != null) {
       node.vertxCloses();
     }
@@ -179,17 +184,17 @@ final class AppProcess implements Scheduler, Shutdown.Services {
             node == null ? Future::succeededFuture : node::leave,
             gossip::leave,
             Future::succeededFuture);
-    return new Shutdown(reason, this, peer, this::run, this).run();
+    return new Shutdown(reason, this, peer, thread, this).run();
   }
 
   @Override
-  public List<SingletonLayer> singletons() {
-    return singleton == null || singleton.ended() ? List.of() : List.of(singleton);
+  public List<LocalOffer> singletons() {
+    return services.offers();
   }
 
   @Override
-  public List<KeyedMember> keyed() {
-    return busClosed ? List.of() : List.of(keyed.member);
+  public List<Departure.Service> keyed() {
+    return busClosed ? List.of() : services.departing(thread);
   }
 
   @Override
@@ -276,17 +281,32 @@ final class AppProcess implements Scheduler, Shutdown.Services {
         });
   }
 
-  Future<Void> timer(long millis) {
-    return Future.future(due -> after(millis, due::complete));
+  /** The process's one thread, with its own monotonic clock. */
+  Loop loop() {
+    return new Loop() {
+      @Override
+      public long now() {
+        return monotonicTime();
+      }
+
+      @Override
+      public Runnable after(long millis, Runnable action) {
+        return AppProcess.this.after(Math.max(1, millis), action);
+      }
+
+      @Override
+      public void later(Runnable task) {
+        run(task);
+      }
+    };
   }
 
-  /** Ends as a request on the event bus does: in a later turn, and within the timeout. */
-  <T> Future<T> within(long millis, Future<T> call) {
-    Promise<T> done = Promise.promise();
-    after(millis, () -> done.tryFail(new TimeoutException("no response in " + millis + " ms")));
-    call.onComplete(
-        result -> run(() -> done.tryComplete(result)), cause -> run(() -> done.tryFail(cause)));
-    return done.future();
+  ServiceLog log() {
+    return (_, message, _) -> cluster.journal.note(this + " logs: " + message);
+  }
+
+  Future<Void> timer(long millis) {
+    return Future.future(due -> after(millis, due::complete));
   }
 
   /** The reply of {@code gossip.stats}. */

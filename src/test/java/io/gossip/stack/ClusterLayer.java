@@ -1,5 +1,6 @@
 package io.gossip.stack;
 
+import io.gossip.assembly.ServiceData;
 import io.gossip.bus.Recovery;
 import io.gossip.bus.internal.RecoverRequest;
 import io.gossip.bus.internal.VertxNode;
@@ -13,7 +14,6 @@ import io.gossip.services.Standing;
 import io.gossip.shareddata.DataNode;
 import io.gossip.shareddata.DataOnlyNode;
 import io.gossip.shareddata.DataOptions;
-import io.gossip.shareddata.DataRequests;
 import io.gossip.shareddata.nodes.ClusterNodes;
 import io.gossip.shareddata.raft.SimulatedDisk;
 import io.gossip.shareddata.raft.model.ByteWriter;
@@ -48,7 +48,6 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   final RaftHost raft;
 
   final Agreement agreement;
-  final DataRequests relay;
 
   /** Null without a data directory. */
   final SimulatedDisk disk;
@@ -100,7 +99,9 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
     DataOptions.checkForManager(options, !cluster.setup.raft());
     wait = new MinorityWait(options.getTakeoverDelayMillis(), process::seedSearch);
     Agreement database = cluster.setup.raft() ? null : cluster.database.connect(process);
-    data = new DataNode(options, this, nodes, process.monitoring, Promise::promise, database);
+    data =
+        new DataNode(
+            options, this, nodes, process.monitoring, Promise::promise, process.loop(), database);
     raft = data.role() instanceof RaftHost host ? host : null;
     agreement = data.agreement();
     disk = machine.usesDisk() ? machine.disk : null;
@@ -115,7 +116,6 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
               () -> Future.succeededFuture(new DiskSpace(DISK_BYTES / 2, DISK_BYTES)),
               Future::succeededFuture));
     }
-    relay = new DataRequests(process, data);
     boolean managed =
         switch (cluster.setup.entry()) {
           case MANAGER -> true;
@@ -128,6 +128,10 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
     }
     gossip.listen(nodes);
     gossip.listen(data.role());
+  }
+
+  ServiceData services() {
+    return data.services();
   }
 
   boolean managed() {
@@ -184,13 +188,11 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
   }
 
   Future<?> leave() {
-    relay.close();
     long start = process.now();
     long spent = closesAt < 0 ? 0 : start - closesAt;
-    Future<?> resigned = Future.succeededFuture();
     return (managed()
-            ? data.handOver(resigned, options.getHandoverMillis())
-            : dataOnly.handOver(resigned))
+            ? data.handOver(Future.succeededFuture(), options.getHandoverMillis())
+            : dataOnly.handOver())
         .andThen(ended -> AvailabilityOracle.checkHandover(process, start, spent))
         .transform(handedOver -> data.close())
         .onComplete(closed -> member = false);

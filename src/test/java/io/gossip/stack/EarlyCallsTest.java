@@ -124,7 +124,7 @@ class EarlyCallsTest {
   @Test
   void aCandidateIsAnsweredDuringTheSearch() {
     AppProcess process = startFirst(Backend.MEMORY, false);
-    var answer = process.node.relay.lead(new LeadRequest("task", "id", false).toJson());
+    var answer = process.node.services().lead(new LeadRequest("task", "id", false).toJson());
     assertFalse(cluster.await(6_000, answer).getBoolean("leads"));
   }
 

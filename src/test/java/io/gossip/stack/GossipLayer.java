@@ -19,14 +19,12 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Offers a simulated peer to the layers above it, as {@code GossipNode} offers a real one. */
 final class GossipLayer {
-  /** The default of {@code GossipClient.everywhere}. */
-  static final long EVERYWHERE_MILLIS = 5_000;
-
   /** The time for which a peer still responds after its leave. */
   private static final long LINGER_MILLIS = 400;
 
@@ -48,10 +46,6 @@ final class GossipLayer {
 
   void listen(NodeListener listener) {
     listeners.add(listener);
-  }
-
-  void ignore(NodeListener listener) {
-    listeners.remove(listener);
   }
 
   void start() {
@@ -129,6 +123,13 @@ final class GossipLayer {
     return peer().state().list(now());
   }
 
+  List<StateEntry> entries(String key) {
+    return peer().state().owners().keySet().stream()
+        .map(owner -> peer().state().get(now(), owner, key))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
   /** Null unless the peer lists the member as live. */
   MemberAddress addressOf(String member) {
     return peer().liveAddress(now(), member);
@@ -172,9 +173,12 @@ final class GossipLayer {
   Future<Boolean> joined(long millis) {
     Promise<Boolean> done = Promise.promise();
     process.after(millis, () -> done.tryComplete(false));
-    confirmed(() -> peer().state().catchUp(now(), true, host.world()))
-        .onSuccess(missing -> done.tryComplete(true));
+    catchUp().onSuccess(_ -> done.tryComplete(true));
     return done.future();
+  }
+
+  Future<?> catchUp() {
+    return confirmed(() -> peer().state().catchUp(now(), true, host.world()));
   }
 
   private Future<List<String>> confirmed(Supplier<Long> token) {

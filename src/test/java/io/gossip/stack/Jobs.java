@@ -2,8 +2,8 @@ package io.gossip.stack;
 
 import io.gossip.client.SingletonOptions;
 import io.gossip.member.MemberState;
-import io.gossip.services.singleton.Candidate;
 import io.gossip.services.singleton.Grant;
+import io.gossip.services.singleton.Offer;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,8 +52,16 @@ final class Jobs {
     }
   }
 
-  Job on(AppProcess process) {
-    return new Job(process);
+  /** Offers the singleton, as each of several verticle instances would. */
+  void offer(AppProcess process) {
+    var terms =
+        new Offer.Terms(
+            process.node != null,
+            SingletonOptions.DEFAULT_RETRY_MILLIS,
+            SingletonOptions.DEFAULT_TAKEOVER_DELAY_MILLIS);
+    for (int i = 0; i < AppProcess.VERTICLE_INSTANCES; i++) {
+      process.services.offerSingleton("job", terms, new Job(process), process.log());
+    }
   }
 
   /**
@@ -130,7 +138,7 @@ final class Jobs {
             || cluster.reach.disturbed(other, MERGE_MILLIS);
   }
 
-  final class Job implements Candidate.Service {
+  final class Job implements Offer.Service {
     private final AppProcess process;
     private Consumer<Optional<Throwable>> ended;
     private boolean stopping;
@@ -189,7 +197,12 @@ final class Jobs {
       }
     }
 
-    Future<Void> drained() {
+    @Override
+    public void drained(Runnable done) {
+      drained().onComplete(_ -> done.run());
+    }
+
+    private Future<Void> drained() {
       return consumer == null ? Future.succeededFuture() : consumer.idle();
     }
 

@@ -1,46 +1,30 @@
 package io.gossip.stack;
 
 import io.gossip.assembly.KeyedStats;
+import io.gossip.assembly.LocalKeyed;
 import io.gossip.bus.FailureCode;
-import io.gossip.bus.NotDeliveredException;
-import io.gossip.bus.StateJson;
-import io.gossip.bus.internal.KeyedAnnouncement;
-import io.gossip.bus.internal.KeyedRosters;
 import io.gossip.client.KeyedOptions;
 import io.gossip.client.SimulatedOptions;
 import io.gossip.member.Bytes;
-import io.gossip.member.MemberEvent;
-import io.gossip.member.StateEntry;
-import io.gossip.node.runtime.NodeListener;
 import io.gossip.services.Failure;
-import io.gossip.services.SeedSearch;
-import io.gossip.services.calls.CallRecorder;
-import io.gossip.services.keyed.Announcement;
 import io.gossip.services.keyed.KeyedHost;
 import io.gossip.services.keyed.KeyedMember;
 import io.gossip.services.keyed.Result;
-import io.gossip.services.keyed.Roster;
-import io.gossip.services.keyed.Status;
+import io.gossip.services.keyed.Settings;
 import io.gossip.services.keyed.Task;
-import io.gossip.services.keyed.Transfer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.ReplyException;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Runs the {@link KeyedMember} of the carts in a simulated process, in place of KeyedRuntime. */
-final class KeyedLayer implements KeyedHost, NodeListener {
+/** Runs the verticles of the carts in a simulated process, in place of KeyedRuntime. */
+final class KeyedLayer implements KeyedHost {
   private static final String SERVICE = "carts";
-  private static final String KEY = KeyedAnnouncement.key(SERVICE);
 
   /** The key whose loads and releases are logged, as in {@code -Dkey=cart-7}. */
   private static final String FOLLOWED = System.getProperty("key");
@@ -49,7 +33,7 @@ final class KeyedLayer implements KeyedHost, NodeListener {
 
   private final AppProcess process;
   private final Cluster cluster;
-  private final GossipLayer gossip;
+  private final LocalKeyed local;
 
   /** The verticles that serve the carts, oldest first. */
   private final Deque<Integer> workers = new ArrayDeque<>();
@@ -62,18 +46,14 @@ final class KeyedLayer implements KeyedHost, NodeListener {
   KeyedLayer(AppProcess process) {
     this.process = process;
     this.cluster = process.cluster;
-    this.gossip = process.gossip;
-    member =
-        new KeyedMember(
-            SERVICE, SimulatedOptions.settings(new KeyedOptions().setExclusive(false)), this);
-    member.start();
-    gossip.afterEvents(
-        () -> {
-          member.members(gossip.members());
-          member.announcements(announcements());
-          gossip.listen(this);
-          member.filled();
-        });
+    Settings sender = SimulatedOptions.settings(new KeyedOptions().setExclusive(false));
+    local =
+        process.services.keyed(
+            SERVICE,
+            sender,
+            _ -> this,
+            (_, problem, _) -> cluster.journal.note(process + " warns: " + problem));
+    member = local.member();
   }
 
   /** Deploys one verticle or two. */
@@ -105,6 +85,7 @@ final class KeyedLayer implements KeyedHost, NodeListener {
                   if (failure != null && process.active()) {
                     cluster.journal.broken(Rule.NO_EXCEPTION, process + ": " + failure);
                   }
+                  local.updateStats();
                   later(done::complete);
                 }));
     return done.future();
@@ -131,7 +112,7 @@ final class KeyedLayer implements KeyedHost, NodeListener {
   }
 
   KeyedStats stats() {
-    return KeyedStats.of(SERVICE, member);
+    return local.stats();
   }
 
   /** Ends the instance of a task without a release. */
@@ -161,27 +142,6 @@ final class KeyedLayer implements KeyedHost, NodeListener {
     }
   }
 
-  @Override
-  public void changed(MemberEvent event) {
-    member.changed(event);
-  }
-
-  @Override
-  public void stateChanged(StateEntry entry) {
-    if (entry.key().equals(KEY)) {
-      member.announcement(entry.peer(), announcement(entry).orElse(null));
-    }
-  }
-
-  private List<Announcement> announcements() {
-    return gossip.entries().stream().flatMap(entry -> announcement(entry).stream()).toList();
-  }
-
-  private static Optional<Announcement> announcement(StateEntry entry) {
-    return KeyedAnnouncement.of(entry)
-        .map(found -> new Announcement(found.status(), found.exclusive(), found.activeKeys()));
-  }
-
   private static Failure failureOf(Throwable cause) {
     ReplyException failure = FailureCode.of(cause);
     return new Failure(
@@ -201,123 +161,8 @@ final class KeyedLayer implements KeyedHost, NodeListener {
         cause -> later(() -> failed.accept(failureOf(cause))));
   }
 
-  @Override
-  public long now() {
-    return process.monotonicTime();
-  }
-
-  @Override
-  public long wallTime() {
-    // It is compared only with the times of members, which the model leaves on the peer's clock.
-    return gossip.now();
-  }
-
-  @Override
-  public Runnable after(long millis, Runnable action) {
-    return process.after(Math.max(1, millis), action);
-  }
-
-  @Override
-  public void later(Runnable action) {
-    process.run(action);
-  }
-
-  @Override
-  public long newSession() {
-    return cluster.noise.nextLong();
-  }
-
-  @Override
-  public long connect() {
-    return 1;
-  }
-
-  @Override
-  public void checkPeer(Consumer<Failure> done) {
-    later(() -> done.accept(gossip.peer().leaving() ? KeyedMember.NOT_RUNNING : null));
-  }
-
-  @Override
-  public void call(
-      String to,
-      String via,
-      Bytes payload,
-      long timeoutMillis,
-      Consumer<Bytes> response,
-      Consumer<Transfer.Failure> failed) {
-    Function<AppProcess, Future<Bytes>> endpoint =
-        other ->
-            other.keyed == null
-                ? Network.notDelivered()
-                : Future.succeededFuture(other.keyed.member.receive(process.name(), payload));
-    Network network = cluster.network;
-    (via == null
-            ? network.call(process, to, timeoutMillis, endpoint)
-            : network.call(
-                process,
-                via,
-                timeoutMillis,
-                relay -> network.call(relay, to, timeoutMillis, endpoint)))
-        .onComplete(
-            response::accept,
-            cause ->
-                failed.accept(
-                    cause instanceof NotDeliveredException
-                        ? Transfer.Failure.NOT_DELIVERED
-                        : Transfer.Failure.UNKNOWN));
-  }
-
-  @Override
-  public void announce(Announcement own, Consumer<Failure> done) {
-    JsonObject value =
-        new KeyedAnnouncement(SERVICE, own.status(), own.exclusive(), own.activeKeys()).toJson();
-    report(gossip.set(KEY, StateJson.bytes(value)), done);
-  }
-
-  @Override
-  public void withdraw(long timeoutMillis, Runnable done) {
-    report(gossip.delete(KEY), any -> done.run());
-  }
-
-  @Override
-  public SeedSearch seedSearch() {
-    return process.seedSearch();
-  }
-
-  @Override
-  public void catchUp(Consumer<Boolean> done) {
-    process.catchUp().onSuccess(done::accept);
-  }
-
-  @Override
-  public void awaitEverywhere(Consumer<Failure> done) {
-    report(gossip.everywhere(GossipLayer.EVERYWHERE_MILLIS), done);
-  }
-
-  @Override
-  public void listAnnouncements(Consumer<List<Announcement>> listed, Consumer<Failure> failed) {
-    gossip.afterEvents(() -> listed.accept(announcements()));
-  }
-
-  @Override
-  public void readRoster(long timeoutMillis, Consumer<Roster> stored, Consumer<Failure> failed) {
-    report(roster(KeyedRosters.read(SERVICE), timeoutMillis), stored, failed);
-  }
-
-  @Override
-  public void changeRoster(
-      long token,
-      List<Status> servers,
-      long timeoutMillis,
-      Consumer<Roster> stored,
-      Consumer<Failure> failed) {
-    report(roster(KeyedRosters.change(SERVICE, token, servers), timeoutMillis), stored, failed);
-  }
-
-  private Future<Roster> roster(JsonObject request, long timeoutMillis) {
-    return process
-        .within(timeoutMillis, process.node.relay.roster(request))
-        .map(KeyedRosters::decode);
+  private void later(Runnable action) {
+    local.run(action);
   }
 
   @Override
@@ -354,21 +199,11 @@ final class KeyedLayer implements KeyedHost, NodeListener {
 
   @Override
   public void noteRelease() {
-    lastRelease = now();
+    lastRelease = process.monotonicTime();
   }
 
   @Override
   public long lastRelease() {
     return lastRelease;
-  }
-
-  @Override
-  public CallRecorder calls() {
-    return process.monitoring.calls();
-  }
-
-  @Override
-  public void warn(String problem, Throwable cause) {
-    cluster.journal.note(process + " warns: " + problem);
   }
 }

@@ -6,9 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
 import io.gossip.bus.SharedDataConflict;
-import io.gossip.bus.internal.KeyedRosters;
+import io.gossip.bus.internal.KeyedJson;
+import io.gossip.services.ServiceHost;
+import io.gossip.services.keyed.Roster;
+import io.gossip.services.keyed.StoredRoster;
 import io.gossip.shareddata.raft.model.Group;
 import io.gossip.stack.Setup.Backend;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Lock;
@@ -140,11 +144,21 @@ class ScenarioTest {
     cluster.time.run(9_000);
 
     List<Long> groups =
-        cluster.running().stream()
-            .map(each -> cluster.await(1_000, each.node.relay.roster(KeyedRosters.read("carts"))))
-            .map(reply -> KeyedRosters.decode(reply).group())
-            .toList();
+        cluster.running().stream().map(each -> cluster.await(1_000, roster(each)).group()).toList();
     assertThat(groups.get(0)).isEqualTo(groups.get(1)).isNotEqualTo(groups.get(2));
+  }
+
+  private static Future<Roster> roster(AppProcess process) {
+    ServiceHost host = process.services.host(process.loop(), process.log());
+    return Future.future(
+        done ->
+            new StoredRoster(
+                    host,
+                    KeyedJson.JSON,
+                    "carts",
+                    done::complete,
+                    late -> done.fail(late.message()))
+                .read());
   }
 
   /** A conflict needs an operator, so this is not a {@link Scenario}. */

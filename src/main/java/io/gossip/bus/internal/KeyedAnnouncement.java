@@ -3,6 +3,7 @@ package io.gossip.bus.internal;
 import io.gossip.assembly.MemberCalls;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
+import io.gossip.services.keyed.Announcement;
 import io.gossip.services.keyed.RendezvousHash;
 import io.gossip.services.keyed.Settings;
 import io.gossip.services.keyed.Status;
@@ -26,7 +27,6 @@ public record KeyedAnnouncement(String service, Status status, boolean exclusive
   /** The limit of a service's keys. */
   public static final int MAX_KEY_BYTES = Settings.MAX_KEY_BYTES;
 
-  private static final String PREFIX = "keyed.";
   private static final Pattern SERVICE = Pattern.compile("[\\w.:-]{1,64}");
 
   /** Returns the name if it is valid for a service, and throws otherwise. */
@@ -40,12 +40,12 @@ public record KeyedAnnouncement(String service, Status status, boolean exclusive
 
   /** The state key of a service, which is also the name of its {@link MemberCalls} endpoint. */
   public static String key(String service) {
-    return PREFIX + service;
+    return Announcement.PREFIX + service;
   }
 
   /** Returns empty for a removed entry, and for any entry that is not an announcement. */
   public static Optional<KeyedAnnouncement> of(StateEntry entry) {
-    if (entry.gone() || !entry.key().startsWith(PREFIX)) {
+    if (entry.gone() || !entry.key().startsWith(Announcement.PREFIX)) {
       return Optional.empty();
     }
     JsonObject json = TransientKeys.object(entry);
@@ -56,7 +56,7 @@ public record KeyedAnnouncement(String service, Status status, boolean exclusive
         && json.getValue("activeKeys") instanceof Integer activeKeys) {
       Status status =
           new Status(entry.peer(), Long.parseUnsignedLong(session, 16), version.longValue());
-      String service = entry.key().substring(PREFIX.length());
+      String service = entry.key().substring(Announcement.PREFIX.length());
       return Optional.of(new KeyedAnnouncement(service, status, exclusive, activeKeys));
     }
     return Optional.empty();

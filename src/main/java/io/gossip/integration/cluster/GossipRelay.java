@@ -10,7 +10,6 @@ import io.gossip.bus.internal.Operation;
 import io.gossip.integration.cluster.eventbus.CallbackThread;
 import io.gossip.isolation.UserJson;
 import io.gossip.shareddata.DataNode;
-import io.gossip.shareddata.DataRequests;
 import io.gossip.shareddata.nodes.InnerPeer;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -77,8 +76,7 @@ final class GossipRelay extends VerticleBase {
     Addresses addresses = peer.addresses();
     LocalBus here = new LocalBus(vertx);
     LocalBus there = new LocalBus(peer.vertx());
-    DataRequests agreed = new DataRequests(vertx, data);
-    consumers.addAll(agreed.serve(here, addresses, Future.succeededFuture()));
+    consumers.add(here.serve(addresses.lead(), data.services()::lead));
     for (String address : requests(addresses)) {
       consumers.add(
           here.serve(
@@ -99,7 +97,6 @@ final class GossipRelay extends VerticleBase {
     end =
         () -> {
           member.withdrawFrom(vertx, addresses.prefix());
-          agreed.close();
           peer.vertx().eventBus().removeOutboundInterceptor(queries);
         };
     return callbacks.after(

@@ -33,6 +33,7 @@ public final class DeployedPeer implements AttachedPeer {
   private final LocalMember member;
   private final BusService service;
   private Runnable detach = () -> {};
+  private Runnable disconnect = () -> {};
 
   /** Takes a node that has not started, on the context of its verticle. */
   public DeployedPeer(Context context, GossipOptions options, GossipNode node) {
@@ -47,6 +48,7 @@ public final class DeployedPeer implements AttachedPeer {
 
   public Future<Void> start() {
     detach = member.attach(this).orElseThrow(this::addressInUse);
+    disconnect = ServicePeer.connect(node, member);
     Contexts.onUndeploy(context, this::release);
     ExtendedPeer.deploying(context).ifPresent(extended -> extended.attach(this));
     node.member(member);
@@ -85,6 +87,7 @@ public final class DeployedPeer implements AttachedPeer {
   private Future<Void> release() {
     // The service publishes its last events before the store learns of the peer's end.
     Future<Void> closed = service.close();
+    disconnect.run();
     detach.run();
     return closed;
   }

@@ -110,6 +110,13 @@ public final class NodeState {
         .map(running.parts().hostTimes()::of);
   }
 
+  /** Returns the entries of all members for one key. */
+  static List<StateEntry> all(RunningPeer running, String key) {
+    return state(running).owners().keySet().stream()
+        .flatMap(owner -> get(running, owner, key).stream())
+        .toList();
+  }
+
   /** Lists all entries that are visible to this node. */
   public Future<StateList> list() {
     return node.get(running -> list(running, ""));

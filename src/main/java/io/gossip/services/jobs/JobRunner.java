@@ -1,5 +1,8 @@
 package io.gossip.services.jobs;
 
+import io.gossip.services.Failure;
+import io.gossip.services.ServiceHost;
+import io.gossip.services.ServiceLock;
 import io.gossip.services.calls.Cause;
 import io.gossip.services.jobs.JobRecord.Ended;
 import io.gossip.services.jobs.JobRecord.Run;
@@ -9,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,72 +37,51 @@ public final class JobRunner {
 
   private static final long MAX_WATCH_MILLIS = 600_000;
 
-  /** The job, its shared data and the clock. Each call ends with at most one later callback. */
-  public interface Host {
-    /** Returns epoch milliseconds. */
-    long now();
+  private static final long LOCK_WAIT_MILLIS = 10_000;
 
-    /** Whether the member has begun to stop, which deactivates the runner a moment later. */
-    boolean stopping();
-
-    /** Runs an action once {@link #now} has reached the time, and returns what cancels it. */
-    Runnable at(long time, Runnable action);
-
-    void read(Consumer<@Nullable String> done, Consumer<Throwable> failed);
-
-    /** Compares and sets the record. A write that has failed may still take effect. */
-    void write(
-        @Nullable String expected,
-        String value,
-        Consumer<Boolean> done,
-        Consumer<Throwable> failed);
-
-    /** Waits for the job's lock, and fails after a bounded time. */
-    void lock(Consumer<Lock> done, Consumer<Throwable> failed);
-
-    /** Runs the job, and reports its failure or null. */
+  /** The application's job. */
+  @FunctionalInterface
+  public interface Work {
+    /** Runs the job, and later reports its failure or null, on the runner's thread. */
     void run(long due, long token, Consumer<@Nullable Throwable> ended);
-
-    void log(Level level, String message, @Nullable Throwable cause);
-  }
-
-  /** An acquired lock, which the member loses if it is declared failed. */
-  public interface Lock {
-    long token();
-
-    /** Reports whether the lock was held at some point during this call. */
-    void check(Consumer<Boolean> held, Consumer<Throwable> failed);
-
-    void release();
   }
 
   /** A result of the schedule. Asking again could postpone a due time with random jitter. */
   private record Plan(long covered, long next) {}
 
-  private final Host host;
+  private final ServiceHost host;
+  private final Work work;
   private final String name;
-  private final String member;
   private final Schedule schedule;
   private final long offeredAt;
   private final List<Runnable> awaitingRelease = new ArrayList<>();
 
+  private Supplier<String> member = () -> "";
+
+  /** Never true once the runner is closed. */
   private boolean active;
+
   private boolean closed;
   private int failures;
+
+  /** Not null only while the runner waits, and so has no call in progress. */
   private @Nullable Runnable cancelWait;
-  private @Nullable Lock lock;
+
+  /** Held throughout each run. */
+  private @Nullable ServiceLock lock;
+
   private @Nullable Plan plan;
   private @Nullable JobRecord known;
   private @Nullable Obstacle obstacle;
   private volatile JobStatus status;
 
   /** Creates a runner, which does nothing before {@link #start}. */
-  public JobRunner(Host host, String name, String member, Schedule schedule) {
+  public JobRunner(ServiceHost host, String name, Schedule schedule, Work work) {
     this.host = host;
     this.name = name;
-    this.member = member;
+    this.work = work;
     this.schedule = schedule;
-    this.offeredAt = host.now();
+    this.offeredAt = host.wallTime();
     this.status = new JobStatus(name, offeredAt, false, null, null);
   }
 
@@ -106,8 +89,9 @@ public final class JobRunner {
     return status;
   }
 
-  /** Begins to follow the record. Call it once, first. */
-  public void start() {
+  /** Begins to follow the record. Call it once, first, with the name of this member. */
+  public void start(Supplier<String> memberName) {
+    member = memberName;
     read();
   }
 
@@ -148,8 +132,9 @@ public final class JobRunner {
   }
 
   private void read() {
+    assert cancelWait == null : name;
     if (!closed) {
-      host.read(this::decide, this::dataFailed);
+      host.get(JobRecord.MAP, name, this::decide, this::dataFailed);
     }
   }
 
@@ -158,7 +143,7 @@ public final class JobRunner {
       return;
     }
     JobRecord job = stored == null ? null : known;
-    long now = host.now();
+    long now = host.wallTime();
     if (!active) {
       watch(job, now);
       return;
@@ -167,7 +152,7 @@ public final class JobRunner {
     long covered = job != null ? job.covered() : known == null ? offeredAt : now;
     Plan planned = plan(covered);
     if (job != null && (job.running() != null || (planned != null && planned.next <= now))) {
-      host.lock(this::locked, this::dataFailed);
+      host.lock(JobRecord.PREFIX + name, LOCK_WAIT_MILLIS, this::locked, this::dataFailed);
     } else if (planned == null) {
       retry(this::read);
     } else if (job != null && job.next() == planned.next) {
@@ -190,14 +175,17 @@ public final class JobRunner {
     await(next, this::read);
   }
 
-  private void locked(Lock acquired) {
+  private void locked(ServiceLock acquired) {
+    assert lock == null : name;
     lock = acquired;
     if (!active) {
       startOver();
       return;
     }
     // With the check after the read, an unfinished run cannot be that of a later holder.
-    host.read(
+    host.get(
+        JobRecord.MAP,
+        name,
         stored ->
             acquired.check(
                 held -> {
@@ -220,7 +208,7 @@ public final class JobRunner {
       startOver();
       return;
     }
-    long now = host.now();
+    long now = host.wallTime();
     Run unfinished = job.running();
     Plan planned = plan(job.covered());
     long due;
@@ -238,7 +226,7 @@ public final class JobRunner {
       return;
     }
     Plan following = plan(covered);
-    Run run = new Run(due, now, token, member);
+    Run run = new Run(due, now, token, member.get());
     JobRecord begun =
         new JobRecord(
             covered, following == null ? Schedule.NEVER : following.next, run, job.last());
@@ -253,8 +241,9 @@ public final class JobRunner {
     if (unfinished != null) {
       log(Level.INFO, run, "is repeated, because it has not ended on " + unfinished.member(), null);
     }
+    assert lock != null && !closed : name;
     failures = 0;
-    host.run(run.due(), run.token(), failure -> ended(begun, run, failure));
+    work.run(run.due(), run.token(), failure -> ended(begun, run, failure));
   }
 
   private void ended(JobRecord begun, Run run, @Nullable Throwable failure) {
@@ -272,13 +261,15 @@ public final class JobRunner {
     if (failure != null) {
       log(Level.ERROR, run, "failed", failure);
     }
-    Ended last = new Ended(run, host.now(), failure == null ? null : Cause.of(failure).text());
+    Ended last = new Ended(run, host.wallTime(), failure == null ? null : Cause.of(failure).text());
     recordEnd(begun, new JobRecord(begun.covered(), begun.next(), null, last), run);
   }
 
   /** Keeps the lock until it succeeds, or the next holder would repeat the run. */
   private void recordEnd(JobRecord begun, JobRecord ended, Run run) {
-    host.write(
+    host.compareAndSet(
+        JobRecord.MAP,
+        name,
         begun.encode(),
         ended.encode(),
         written -> {
@@ -299,7 +290,9 @@ public final class JobRunner {
   }
 
   private void write(@Nullable String expected, JobRecord changed, Runnable then) {
-    host.write(
+    host.compareAndSet(
+        JobRecord.MAP,
+        name,
         expected,
         changed.encode(),
         written -> {
@@ -339,7 +332,8 @@ public final class JobRunner {
       } catch (Throwable failure) { // An error of the application must not end the runner.
         obstruct(
             "Its function for the time after %s fails on %s: %s"
-                .formatted(Instant.ofEpochMilli(covered), member, Cause.ofMessage(failure).text()),
+                .formatted(
+                    Instant.ofEpochMilli(covered), member.get(), Cause.ofMessage(failure).text()),
             "Correct the function, and deploy it. It must return a later time than its argument, or null.",
             failure);
         return null;
@@ -358,7 +352,7 @@ public final class JobRunner {
     publish();
   }
 
-  private void dataFailed(Throwable cause) {
+  private void dataFailed(Failure cause) {
     // The wait for the lock times out for as long as another runner's run lasts.
     if (active && (known == null || known.running() == null)) {
       logFailure(cause);
@@ -367,14 +361,15 @@ public final class JobRunner {
     retry(this::read);
   }
 
-  private void logFailure(Throwable cause) {
+  private void logFailure(Failure cause) {
     if (failures + 1 == FAILURES_TO_LOG) {
-      host.log(Level.WARNING, "The job " + name + " waits for shared data: " + cause, null);
+      host.log(
+          Level.WARNING, "The job " + name + " waits for shared data: " + cause.message(), null);
     }
   }
 
   private void retry(Runnable action) {
-    await(host.now() + (FIRST_RETRY_MILLIS << Math.min(failures++, MAX_DOUBLINGS)), action);
+    await(host.wallTime() + (FIRST_RETRY_MILLIS << Math.min(failures++, MAX_DOUBLINGS)), action);
   }
 
   private void await(long time, Runnable action) {

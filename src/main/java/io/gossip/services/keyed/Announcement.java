@@ -5,4 +5,7 @@ package io.gossip.services.keyed;
  *
  * @param activeKeys its number of instances, up to five seconds ago
  */
-public record Announcement(Status status, boolean exclusive, int activeKeys) {}
+public record Announcement(Status status, boolean exclusive, int activeKeys) {
+  /** The prefix of a service's state key, which is also the name of its endpoint. */
+  public static final String PREFIX = "keyed.";
+}

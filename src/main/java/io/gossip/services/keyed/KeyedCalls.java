@@ -1,6 +1,7 @@
 package io.gossip.services.keyed;
 
 import io.gossip.services.Failure;
+import io.gossip.services.ServiceHost;
 import io.gossip.services.calls.CallKind;
 import io.gossip.services.calls.CallSeries;
 import io.gossip.services.calls.CallSeries.LastFailure;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * function and get a response.
  */
 final class KeyedCalls {
-  private final KeyedHost host;
+  private final ServiceHost host;
   private final CallSeries requests;
   private final CallSeries handlers;
   private final CallSeries loads;
@@ -30,7 +31,7 @@ final class KeyedCalls {
   private long errorResponses;
   private @Nullable LastFailure lastErrorResponse;
 
-  KeyedCalls(String service, KeyedHost host) {
+  KeyedCalls(String service, ServiceHost host) {
     this.host = host;
     this.requests = host.calls().series(CallKind.KEYED_REQUEST, service);
     this.handlers = host.calls().series(CallKind.KEYED_HANDLER, service);

@@ -1,17 +1,19 @@
 package io.gossip.services.keyed;
 
 import io.gossip.member.Bytes;
-import io.gossip.member.Member;
 import io.gossip.member.MemberEvent;
+import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
 import io.gossip.services.Arrival;
 import io.gossip.services.Failure;
+import io.gossip.services.Listing;
 import io.gossip.services.MinorityWait;
+import io.gossip.services.ServiceHost;
 import io.gossip.services.Standing;
 import io.gossip.services.calls.CallSeries.LastFailure;
 import io.gossip.services.keyed.Timers.Timer;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,17 +28,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One process's part in one keyed service. It outlasts redeployments of the peer, and has one
  * {@link KeyedEndpoint} for each name under which the peer runs. Single-threaded, and deterministic
- * given its {@link KeyedHost}. A callback must not call this object before it has returned.
+ * given its hosts. A callback must not call this object before it has returned.
  *
- * <p>Call {@link #start} once. Then report the peer's members and announcements, and call {@link
- * #filled} after the first complete lists. A {@link Departure} stops all services of a process.
+ * <p>Call {@link #start} once. A {@link Departure} stops all services of a process.
  */
 public final class KeyedMember implements Departure.Service {
   /** The failure of work that needs a peer while there is none. */
-  public static final Failure NOT_RUNNING =
+  private static final Failure NOT_RUNNING =
       new Failure(Failure.UNAVAILABLE, "this peer has stopped or left the cluster");
-
-  private static final long ROSTER_MILLIS = 3_000;
 
   /**
    * How long the start of a worker waits for shared data. Its quorum may need members that are
@@ -59,7 +58,10 @@ public final class KeyedMember implements Departure.Service {
   private record Deferred(Consumer<KeyedEndpoint> action, Consumer<Failure> refusal) {}
 
   private final String service;
-  private final KeyedHost host;
+  private final String stateKey;
+  private final ServiceHost host;
+  private final KeyedHost application;
+  private final KeyedEncoding encoding;
   private final MinorityWait wait;
   private final Arrival arrival;
   private final KeyedMembership membership;
@@ -70,7 +72,9 @@ public final class KeyedMember implements Departure.Service {
   /** The workers that can have instances, including removed ones that still release theirs. */
   private final Set<Integer> workers = new HashSet<>();
 
+  /** A subset of the workers. */
   private final Set<Integer> activeWorkers = new LinkedHashSet<>();
+
   private final Map<Integer, Consumer<@Nullable Failure>> starting = new LinkedHashMap<>();
   private final List<Waiter> waiters = new ArrayList<>();
   private final List<Deferred> deferred = new ArrayList<>();
@@ -82,7 +86,10 @@ public final class KeyedMember implements Departure.Service {
   private boolean flushScheduled;
   private boolean refusing;
   private Conditions conditions = Conditions.NONE;
+
+  /** The drains that have not ended; never negative. */
   private int drains;
+
   private int withdrawals;
 
   /**
@@ -90,24 +97,37 @@ public final class KeyedMember implements Departure.Service {
    *
    * @param defaults what {@link #settings} returns until a worker is added
    */
-  public KeyedMember(String service, Settings defaults, KeyedHost host) {
+  public KeyedMember(
+      String service,
+      Settings defaults,
+      ServiceHost host,
+      KeyedHost application,
+      KeyedEncoding encoding) {
     this.service = service;
+    this.stateKey = Announcement.PREFIX + service;
     this.host = host;
+    this.application = application;
+    this.encoding = encoding;
     this.settings = defaults;
     this.wait = new MinorityWait(Settings.DEFAULT_TAKEOVER_DELAY_MILLIS, host::seedSearch);
-    this.arrival = new Arrival(host, wait, text -> host.warn(text, null));
+    this.arrival = new Arrival(host, wait, text -> host.log(Level.WARNING, text, null));
     this.membership = new KeyedMembership(host, wait, this::membersChanged);
     this.warnings = new Warnings(host);
     this.calls = new KeyedCalls(service, host);
     this.session = new Session("");
   }
 
-  /** Starts the timer that applies all timeouts. */
+  /** Begins to follow the peer, and starts the timer that applies all timeouts. */
   public void start() {
+    host.follow(stateKey, new Follower());
+    scheduleTick();
+  }
+
+  private void scheduleTick() {
     host.after(
         KeyedEndpoint.TICK_MILLIS,
         () -> {
-          start();
+          scheduleTick();
           tick();
         });
   }
@@ -139,37 +159,6 @@ public final class KeyedMember implements Departure.Service {
   /** The conditions as of the last tick. */
   public Conditions conditions() {
     return conditions;
-  }
-
-  /** Sets the complete member list, including this member. */
-  public void members(Collection<Member> all) {
-    membership.members(all);
-  }
-
-  /** Reports a change of the member list, with its evidence. */
-  public void changed(MemberEvent event) {
-    membership.changed(event);
-  }
-
-  /** Sets all announcements of this service. */
-  public void announcements(List<Announcement> all) {
-    membership.announcements(all);
-  }
-
-  /** Reports a member's announcement, or null if it was removed. */
-  public void announcement(String member, @Nullable Announcement announcement) {
-    membership.announcement(member, announcement);
-  }
-
-  /** Reports that the first members and announcements have been given. */
-  public void filled() {
-    filled = true;
-    membersChanged();
-  }
-
-  /** Reports that the peer does not respond, or has lost its name to another member. */
-  public void lost() {
-    membership.lost();
   }
 
   /**
@@ -239,11 +228,11 @@ public final class KeyedMember implements Departure.Service {
   }
 
   /**
-   * Processes a {@linkplain KeyedHost#call call} from another member, and returns the response.
+   * Processes a call from another member, and returns the response.
    *
    * @throws RuntimeException if the payload is invalid
    */
-  public Bytes receive(String from, Bytes payload) {
+  private Bytes receive(String from, Bytes payload) {
     scheduleFlush();
     try {
       return BatchCodec.encode(
@@ -361,6 +350,7 @@ public final class KeyedMember implements Departure.Service {
   public void endDrain() {
     scheduleFlush();
     drains--;
+    assert drains >= 0 : service;
     refusing = false;
   }
 
@@ -394,7 +384,7 @@ public final class KeyedMember implements Departure.Service {
     }
     checkingPeer = true;
     int asked = deferred.size();
-    host.checkPeer(
+    Consumer<@Nullable Failure> checked =
         input(
             failure -> {
               checkingPeer = false;
@@ -406,7 +396,16 @@ public final class KeyedMember implements Departure.Service {
                   membership.lost();
                 }
               }
-            }));
+            });
+    host.read(stateKey, listing -> checked.accept(present(listing) ? null : NOT_RUNNING), checked);
+  }
+
+  private static boolean present(Listing listing) {
+    return listing.members().stream().anyMatch(each -> each.self() && each.state().present());
+  }
+
+  private List<Announcement> announcements(Listing listing) {
+    return listing.entries().stream().flatMap(entry -> encoding.decode(entry).stream()).toList();
   }
 
   private void membersChanged() {
@@ -433,7 +432,7 @@ public final class KeyedMember implements Departure.Service {
   /** Follows a redeployment of the peer, and returns whether there was one. */
   private boolean connect() {
     long before = deployment;
-    deployment = host.connect();
+    deployment = host.serve(stateKey, this::receive);
     return deployment != before;
   }
 
@@ -443,7 +442,7 @@ public final class KeyedMember implements Departure.Service {
       membersChanged();
     }
     checkPeer();
-    session.endpoint.instances.progressed(host.lastRelease());
+    session.endpoint.instances.progressed(application.lastRelease());
     // An exclusive service needs shared data, whose wait a shorter delay here does not end.
     if (settings.exclusive()
         && host.seedSearch().remainingMillis(host.now(), Settings.DEFAULT_TAKEOVER_DELAY_MILLIS)
@@ -471,7 +470,7 @@ public final class KeyedMember implements Departure.Service {
                 ? membership.disagreeing(settings.exclusive())
                 : List.of());
     warnings.timerDelay(conditions.timerDelayMillis());
-    conditions.report(before, settings, wait, text -> host.warn(text, null));
+    conditions.report(before, settings, wait, text -> host.log(Level.WARNING, text, null));
   }
 
   /** Makes a callback an input, which a flush follows. */
@@ -491,6 +490,7 @@ public final class KeyedMember implements Departure.Service {
   }
 
   private void flush() {
+    assert workers.containsAll(activeWorkers) : service;
     flushScheduled = false;
     session.endpoint.suspend(suspended());
     session.endpoint.setStopping(host.now(), drains > 0 || activeWorkers.isEmpty() || !ready());
@@ -506,6 +506,31 @@ public final class KeyedMember implements Departure.Service {
     waiters.add(new Waiter(condition, action));
   }
 
+  private final class Follower implements ServiceHost.Follower {
+    @Override
+    public void listed(Listing listing) {
+      membership.members(listing.members());
+      membership.announcements(announcements(listing));
+      filled = true;
+      membersChanged();
+    }
+
+    @Override
+    public void changed(MemberEvent event) {
+      membership.changed(event);
+    }
+
+    @Override
+    public void changed(StateEntry entry) {
+      membership.announcement(entry.peer(), encoding.decode(entry).orElse(null));
+    }
+
+    @Override
+    public void lost() {
+      membership.lost();
+    }
+  }
+
   /** An endpoint with its effects. */
   private final class Session implements KeyedEffects {
     final String member;
@@ -516,7 +541,7 @@ public final class KeyedMember implements Departure.Service {
 
     Session(String member) {
       this.member = member;
-      this.endpoint = new KeyedEndpoint(member, host.newSession(), this, wait);
+      this.endpoint = new KeyedEndpoint(member, host.random(), this, wait);
     }
 
     @Override
@@ -524,10 +549,19 @@ public final class KeyedMember implements Departure.Service {
       host.call(
           transfer.member(),
           transfer.via(),
+          stateKey,
           BatchCodec.encode(transfer.batch()),
           KeyedEndpoint.TRANSFER_MILLIS,
           input(response -> acknowledged(transfer, response)),
-          input(failure -> endpoint.transferFailed(host.now(), transfer, failure)));
+          input(failure -> endpoint.transferFailed(host.now(), transfer, outcomeOf(failure))));
+    }
+
+    private static Transfer.Failure outcomeOf(Failure failure) {
+      return switch (failure.code()) {
+        case Failure.UNAVAILABLE -> Transfer.Failure.NOT_DELIVERED;
+        case Failure.CONFLICT -> Transfer.Failure.UNSUPPORTED;
+        default -> Transfer.Failure.UNKNOWN;
+      };
     }
 
     private void acknowledged(Transfer transfer, Bytes response) {
@@ -549,16 +583,17 @@ public final class KeyedMember implements Departure.Service {
       if (status.phase() == Phase.IDLE) {
         // A peer that has left has deleted the key itself.
         withdrawals++;
-        host.withdraw(
-            RETRY_MILLIS,
+        host.delete(
+            stateKey,
             () -> {
               scheduleFlush();
               withdrawals--;
             });
         return;
       }
-      host.announce(
-          new Announcement(status, settings.exclusive(), announcedKeys),
+      host.write(
+          stateKey,
+          encoding.encode(service, new Announcement(status, settings.exclusive(), announcedKeys)),
           failure -> {
             if (failure == null && status.phase() == Phase.JOINING) {
               arrival.await(caughtUp -> exchange(status));
@@ -573,19 +608,14 @@ public final class KeyedMember implements Departure.Service {
      * not respond in time are treated as being behind a partition.
      */
     private void exchange(Status status) {
-      host.awaitEverywhere(
-          failure -> {
-            if (failure != null) {
-              announced(status, failure);
-              return;
-            }
-            host.listAnnouncements(
-                all -> {
-                  all.forEach(each -> membership.announcement(each.status().member(), each));
-                  announced(status, null);
-                },
-                cause -> announced(status, cause));
-          });
+      Consumer<Failure> failed = failure -> announced(status, failure);
+      host.everywhere(
+          _ -> host.read(stateKey, listing -> exchanged(status, listing), failed), failed);
+    }
+
+    private void exchanged(Status status, Listing listing) {
+      announcements(listing).forEach(each -> membership.announcement(each.status().member(), each));
+      announced(status, null);
     }
 
     private void announced(Status status, @Nullable Failure failure) {
@@ -626,7 +656,7 @@ public final class KeyedMember implements Departure.Service {
 
     @Override
     public void load(Task task) {
-      host.load(
+      application.load(
           task,
           input(
               state -> {
@@ -643,7 +673,7 @@ public final class KeyedMember implements Departure.Service {
     @Override
     public void handle(Task task, Bytes request) {
       calls.handling(task.key());
-      host.handle(
+      application.handle(
           task,
           request,
           result -> {
@@ -657,13 +687,13 @@ public final class KeyedMember implements Departure.Service {
 
     @Override
     public void release(Task task) {
-      host.release(
+      application.release(
           task,
           input(
               failure -> {
                 ended(task, failure, "cannot release key");
                 if (endpoint.status().phase() == Phase.DRAINING) {
-                  host.noteRelease();
+                  application.noteRelease();
                 }
                 endpoint.released(host.now(), task, failure == null);
               }));
@@ -671,13 +701,17 @@ public final class KeyedMember implements Departure.Service {
 
     @Override
     public void readRoster() {
-      host.readRoster(ROSTER_MILLIS, input(this::rosterRead), input(this::rosterFailed));
+      roster().read();
     }
 
     @Override
     public void changeRoster(long token, List<Status> servers) {
-      host.changeRoster(
-          token, servers, ROSTER_MILLIS, input(this::rosterRead), input(this::rosterFailed));
+      roster().change(token, servers);
+    }
+
+    private StoredRoster roster() {
+      return new StoredRoster(
+          host, encoding, service, input(this::rosterRead), input(this::rosterFailed));
     }
 
     private void rosterRead(Roster roster) {
@@ -689,12 +723,11 @@ public final class KeyedMember implements Departure.Service {
       if (suspended() || activeWorkers.isEmpty()) {
         return;
       }
-      if (failure.code() == Failure.UNAVAILABLE || failure.code() == Failure.CONFLICT) {
-        String cause =
-            failure.code() == Failure.CONFLICT ? failure.message() : "this member has none";
+      if (failure.code() == Failure.CONFLICT) {
         failStart(
             "an exclusive service requires shared data",
-            new Failure(Failure.CONFLICT, cause + ". " + SharedDataRemedy.of("KeyedOptions")));
+            new Failure(
+                Failure.CONFLICT, failure.message() + ". " + SharedDataRemedy.of("KeyedOptions")));
       } else {
         warn(
             "cannot confirm ownership in shared data, whose state /api/v1/health explains: "
@@ -714,7 +747,7 @@ public final class KeyedMember implements Departure.Service {
 
     @Override
     public void warnAlways(String problem) {
-      host.warn(problem, null);
+      host.log(Level.WARNING, problem, null);
     }
   }
 }

@@ -5,6 +5,7 @@ import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.services.MinorityWait;
+import io.gossip.services.ServiceHost;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The members and one keyed service's announcements, as the peer reports them. */
 final class KeyedMembership {
-  private final KeyedHost host;
+  private final ServiceHost host;
   private final Runnable onChange;
   private final Map<String, Member> live = new LinkedHashMap<>();
   private final FailureBatcher batcher;
@@ -36,7 +37,7 @@ final class KeyedMembership {
   private final MinorityWait wait;
   private @Nullable Member self;
 
-  KeyedMembership(KeyedHost host, MinorityWait wait, Runnable onChange) {
+  KeyedMembership(ServiceHost host, MinorityWait wait, Runnable onChange) {
     this.wait = wait;
     this.host = host;
     this.batcher = new FailureBatcher(host, this::adopt);

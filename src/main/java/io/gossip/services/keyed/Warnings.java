@@ -1,6 +1,8 @@
 package io.gossip.services.keyed;
 
 import io.gossip.member.internal.Printable;
+import io.gossip.services.ServiceHost;
+import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -22,13 +24,13 @@ final class Warnings {
   private static final int MAX_DEPTH = 8;
   private static final Pattern NUMBER = Pattern.compile("\\d+");
 
-  private final KeyedHost host;
+  private final ServiceHost host;
   private final Map<List<Object>, Long> loggedAt = new HashMap<>();
   private long last = Long.MIN_VALUE;
   private long lastLateTimers = Long.MIN_VALUE;
   private int suppressed;
 
-  Warnings(KeyedHost host) {
+  Warnings(ServiceHost host) {
     this.host = host;
   }
 
@@ -39,7 +41,7 @@ final class Warnings {
       return;
     }
     String note = suppressed == 0 ? "" : " (" + suppressed + " earlier warnings suppressed)";
-    host.warn(problem + note, cause);
+    host.log(Level.WARNING, problem + note, cause);
     last = host.now();
     suppressed = 0;
   }
@@ -48,7 +50,10 @@ final class Warnings {
   void timerDelay(long millis) {
     if (millis >= LATE_MILLIS && lastLateTimers <= host.now() - LATE_REPEAT_MILLIS) {
       lastLateTimers = host.now();
-      host.warn("timers are " + millis + " ms late, because more are due than complete", null);
+      host.log(
+          Level.WARNING,
+          "timers are " + millis + " ms late, because more are due than complete",
+          null);
     }
   }
 
@@ -68,7 +73,7 @@ final class Warnings {
     String text = problem + " " + Printable.of(key);
     if (loggedAt.size() < MAX_CAUSES) {
       loggedAt.put(identity, now);
-      host.warn(text + "; this cause is not logged again for an hour", cause);
+      host.log(Level.WARNING, text + "; this cause is not logged again for an hour", cause);
     } else {
       warn(text, cause);
     }

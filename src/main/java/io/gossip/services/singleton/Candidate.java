@@ -1,25 +1,30 @@
 package io.gossip.services.singleton;
 
 import io.gossip.services.MinorityWait;
+import io.gossip.services.ServiceHost;
 import io.gossip.services.Standing;
 import io.gossip.services.calls.CallKind;
 import io.gossip.services.singleton.Marker.Phase;
 import java.lang.System.Logger.Level;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when this member runs a singleton verticle. Only the leader of the singleton's task
- * starts an instance, and it withdraws from the election only after the instance has ended.
+ * Decides when this member runs a singleton. Only the leader of the singleton's task starts an
+ * instance, and it withdraws from the election only after the instance has ended.
  *
  * <p>With consensus, an instance lasts as long as its mandate. Without it, the mandate moves to any
  * lower name that joins, so the instance outlasts it and the new leader waits: see {@link Claim}. A
  * leader in the minority {@linkplain MinorityWait waits} first. If two instances meet after a
  * partition, the one that the majority ran continues.
+ *
+ * <p>A member has one candidate for each singleton. It runs the oldest {@link Offer}, and the
+ * others wait.
  *
  * <p>Its host must be outside the caller's deployment, so that it keeps renewing the mandate while
  * that deployment ends. The public methods may be called from any thread.
@@ -28,34 +33,9 @@ public final class Candidate {
   /** The pause after a failure doubles this many times. */
   private static final int MAX_DOUBLINGS = 6;
 
-  /** The singleton verticle on this member. It has at most one instance at a time. */
-  public interface Service {
-    /**
-     * Starts an instance.
-     *
-     * @param started receives the ID of the deployment, unless the start fails
-     * @param ended called when the instance has ended for any reason, with the cause if it failed
-     *     to start
-     */
-    void start(Grant grant, Consumer<String> started, Consumer<Optional<Throwable>> ended);
-
-    /** Stops the instance within a bounded time, after its start if that is in progress. */
-    void stop();
-
-    /** Keeps the stop, which may have begun, from waiting for the requests in progress. */
-    default void skipDrain() {}
-
-    /** Whether the instance is stopping, which it may do by itself. */
-    default boolean stopping() {
-      return false;
-    }
-  }
-
-  private final Host host;
+  private final ServiceHost host;
+  private final Encoding encoding;
   private final String name;
-  private final boolean consensus;
-  private final long retryMillis;
-  private final Service service;
   private final MinorityWait minorityWait;
   private final Overlaps overlaps;
   private final Markers markers;
@@ -64,7 +44,15 @@ public final class Candidate {
   /** Waiting for this member to have neither an instance nor a candidacy. */
   private final List<Runnable> awaitingIdle = new ArrayList<>();
 
+  /** The open offers after the admitted one, oldest first. */
+  private final Deque<Offer> waiting = new ArrayDeque<>();
+
+  /** It changes only while there is neither an instance nor an election. */
+  private volatile @Nullable Offer admitted;
+
+  /** Not null while there is a mandate, a claim or an instance. */
   private @Nullable Election election;
+
   private boolean withdrawing;
   private @Nullable Grant mandate;
   private @Nullable Claim claim;
@@ -76,15 +64,11 @@ public final class Candidate {
   private Runnable cancelWait = () -> {};
   private boolean waitLogged;
   private long term;
-  private int failures;
-  private boolean admitted;
-  private boolean resting;
+  private boolean following;
+
+  /** The suspensions that have not been resumed; never negative. */
   private int leaves;
 
-  /** Why this candidate was closed; null while it is open. */
-  private Move.@Nullable Reason closed;
-
-  private volatile @Nullable String deploymentID;
   private volatile long startedAt;
 
   /** An instance and the mandate that it was started with. */
@@ -99,46 +83,47 @@ public final class Candidate {
     }
   }
 
-  /**
-   * Creates a candidate, which does nothing before {@link #start}.
-   *
-   * @param consensus whether it uses shared data if the member has any
-   * @param retryMillis the pause after a first failure
-   * @param takeoverDelayMillis how long a minority waits without consensus
-   */
-  public Candidate(
-      Host host,
-      String name,
-      boolean consensus,
-      long retryMillis,
-      long takeoverDelayMillis,
-      Service service) {
+  /** Creates a candidate, which does nothing before its first offer. */
+  public Candidate(ServiceHost host, Encoding encoding, String name) {
     this.host = host;
+    this.encoding = encoding;
     this.name = name;
-    this.consensus = consensus;
-    this.retryMillis = retryMillis;
-    this.service = service;
-    this.minorityWait = new MinorityWait(takeoverDelayMillis, host::seedSearch);
+    this.minorityWait = new MinorityWait(0, host::seedSearch);
     this.overlaps = new Overlaps(name, warning -> host.log(Level.WARNING, warning, null));
-    this.markers = new Markers(host, name, minorityWait, overlaps, this::update);
+    this.markers = new Markers(host, encoding, name, minorityWait, overlaps, this::update);
     this.vacancy =
         new Vacancy(
             host, host.calls().series(CallKind.SINGLETON_START, name), markers::inTransition);
   }
 
-  /** Starts to observe the other candidates. */
-  public void start() {
-    host.later(markers::start);
+  public void add(Offer offer) {
+    change(() -> waiting.add(offer));
   }
 
-  /** Makes this the member's candidate. Until then it only observes. */
-  public void admit() {
-    change(() -> admitted = closed == null);
+  /**
+   * Stops the offer's instance, and ends the offer. Call it once for each offer.
+   *
+   * @param done called when another offer or member can take over
+   */
+  public void remove(Offer offer, Move.Reason reason, Runnable done) {
+    change(
+        () -> {
+          offer.closed = reason;
+          offer.onEnd = done;
+          if (waiting.remove(offer)) {
+            done.run();
+          }
+        });
   }
 
-  /** Returns the ID of the running instance. */
-  public Optional<String> deploymentID() {
-    return Optional.ofNullable(deploymentID);
+  /** Stops following the other candidates, once all offers have ended. */
+  public void close() {
+    host.later(markers::close);
+  }
+
+  /** See {@link Offer.Service#drained}. */
+  public void drained(Offer offer, Runnable done) {
+    host.later(() -> offer.service.drained(done));
   }
 
   /** Returns the member that runs the singleton in this member's view. */
@@ -148,7 +133,10 @@ public final class Candidate {
 
   /** Returns the time at which the instance on this member started, if one is running. */
   public OptionalLong runningSince() {
-    return deploymentID == null ? OptionalLong.empty() : OptionalLong.of(startedAt);
+    Offer offer = admitted;
+    return offer == null || offer.deploymentID == null
+        ? OptionalLong.empty()
+        : OptionalLong.of(startedAt);
   }
 
   /** Returns the last move in this member's view. */
@@ -162,30 +150,16 @@ public final class Candidate {
    * @param idle called when another member can take over
    */
   public void suspend(Runnable idle) {
-    whenIdle(() -> leaves++, idle);
+    change(
+        () -> {
+          leaves++;
+          awaitingIdle.add(idle);
+        });
   }
 
   /** Ends one suspension. */
   public void resume() {
     change(() -> leaves--);
-  }
-
-  /** Stops the instance and withdraws for good. Call it once. */
-  public void close(Move.Reason reason, Runnable done) {
-    whenIdle(() -> closed = reason, () -> dismiss(done));
-  }
-
-  private void dismiss(Runnable done) {
-    admitted = false;
-    markers.close(done);
-  }
-
-  private void whenIdle(Runnable cause, Runnable idle) {
-    change(
-        () -> {
-          cause.run();
-          awaitingIdle.add(idle);
-        });
   }
 
   private void change(Runnable change) {
@@ -198,40 +172,74 @@ public final class Candidate {
 
   /** Takes the next step. Called after every change. */
   private void update() {
-    boolean candidate = admitted && closed == null && leaves == 0 && markers.selfLive();
-    boolean eligible = candidate && !resting;
+    assert leaves >= 0 : name;
+    assert election != null || (mandate == null && claim == null && turn == null) : name;
+    Offer offer = admitted == null ? admit() : admitted;
+    if (offer != null) {
+      advance(offer);
+    }
+    if (election == null && !withdrawing) {
+      List<Runnable> idle = List.copyOf(awaitingIdle);
+      awaitingIdle.clear();
+      idle.forEach(Runnable::run);
+      if (offer != null && offer.closed != null) {
+        dismiss(offer);
+      }
+    }
+  }
+
+  private @Nullable Offer admit() {
+    assert election == null && !withdrawing : name;
+    Offer offer = waiting.poll();
+    admitted = offer;
+    if (offer != null) {
+      minorityWait.setDelay(offer.terms.takeoverDelayMillis());
+      offer.service.admitted(markers::self);
+      if (!following) {
+        following = true;
+        markers.start();
+      }
+    }
+    return offer;
+  }
+
+  private void dismiss(Offer offer) {
+    admitted = null;
+    if (waiting.isEmpty()) {
+      markers.retract(offer.onEnd);
+    } else {
+      change(offer.onEnd);
+    }
+  }
+
+  private void advance(Offer offer) {
+    boolean candidate = offer.closed == null && leaves == 0 && markers.selfLive();
+    boolean eligible = candidate && !offer.resting;
     if (turn != null) {
       boolean entitled = markers.selfLive() && entitled(turn);
       if (!entitled) {
         // Another instance may already be running.
-        service.skipDrain();
+        offer.service.skipDrain();
       }
       if (!turn.revoked && !(eligible && entitled)) {
         turn.revoked = true;
-        stopped = reasonToStop(turn);
-        deploymentID = null;
-        service.stop();
+        stopped = reasonToStop(offer, turn);
+        offer.deploymentID = null;
+        offer.service.stop();
       }
     } else if (eligible) {
-      compete();
+      compete(offer);
     } else {
       withdraw();
     }
-    if (admitted) {
-      boolean exclusive = turn != null && turn.mandate.agreed();
-      markers.publish(new Marker(phase(), term, exclusive, overlaps.evidence(), stopped));
-    }
-    vacancy.update(candidate && deploymentID == null && markers.running().isEmpty());
-    if (turn == null && election == null && !withdrawing) {
-      List<Runnable> waiting = List.copyOf(awaitingIdle);
-      awaitingIdle.clear();
-      waiting.forEach(Runnable::run);
-    }
+    boolean exclusive = turn != null && turn.mandate.agreed();
+    markers.publish(new Marker(phase(offer), term, exclusive, overlaps.evidence(), stopped));
+    vacancy.update(candidate && offer.deploymentID == null && markers.running().isEmpty());
   }
 
-  private Move.Reason reasonToStop(Turn current) {
-    if (closed != null) {
-      return closed;
+  private Move.Reason reasonToStop(Offer offer, Turn current) {
+    if (offer.closed != null) {
+      return offer.closed;
     }
     if (leaves > 0 || !markers.selfLive()) {
       return Move.Reason.LEFT;
@@ -245,19 +253,21 @@ public final class Candidate {
         : (mandate == null || !mandate.agreed()) && !markers.superseded(term);
   }
 
-  private Phase phase() {
+  private Phase phase(Offer offer) {
     if (turn == null) {
-      return resting ? Phase.FAILED : claim == null ? Phase.STANDBY : Phase.CLAIMING;
+      return offer.resting ? Phase.FAILED : claim == null ? Phase.STANDBY : Phase.CLAIMING;
     }
-    if (turn.revoked || service.stopping()) {
+    if (turn.revoked || offer.service.stopping()) {
       return Phase.STOPPING;
     }
-    return deploymentID == null ? Phase.STARTING : Phase.RUNNING;
+    return offer.deploymentID == null ? Phase.STARTING : Phase.RUNNING;
   }
 
-  private void compete() {
+  private void compete(Offer offer) {
     if (election == null && !withdrawing) {
-      election = new Election(host, Marker.PREFIX + name, consensus, this::elected);
+      election =
+          new Election(
+              host, encoding, Marker.PREFIX + name, offer.terms.consensus(), this::elected);
       election.start();
     }
     Grant current = mandate;
@@ -275,7 +285,7 @@ public final class Candidate {
     }
     claim = null;
     if (current != null) {
-      begin(current);
+      begin(offer, current);
     }
   }
 
@@ -321,7 +331,7 @@ public final class Candidate {
     }
   }
 
-  private void begin(Grant granted) {
+  private void begin(Offer offer, Grant granted) {
     // The minority starts last. With the highest term, it would stop the majority's instance.
     term =
         !granted.agreed() && minorityWait.outnumbered()
@@ -330,24 +340,25 @@ public final class Candidate {
     Turn begun = new Turn(granted, host.now());
     turn = begun;
     stopped = null;
-    service.start(
+    offer.service.start(
         granted,
         id -> {
           host.log(Level.INFO, "Started singleton " + name, null);
           vacancy.started(begun.start);
-          failures = 0;
+          offer.failures = 0;
           startedAt = host.now();
           overlaps.started(startedAt);
-          deploymentID = begun.revoked ? null : id;
+          offer.deploymentID = begun.revoked ? null : id;
           update();
         },
-        startFailure -> change(() -> ended(begun, startFailure.orElse(null))));
+        startFailure -> change(() -> ended(offer, begun, startFailure.orElse(null))));
   }
 
-  private void ended(Turn ended, @Nullable Throwable startFailure) {
+  private void ended(Offer offer, Turn ended, @Nullable Throwable startFailure) {
     overlaps.ended(host.now());
+    assert ended.equals(turn) : name;
     turn = null;
-    deploymentID = null;
+    offer.deploymentID = null;
     withdraw(); // the next instance needs a new mandate, and with it a greater token
     if (stopped != null && startFailure == null) {
       boolean intended = stopped == Move.Reason.WITHDRAWN || stopped == Move.Reason.LEFT;
@@ -360,14 +371,14 @@ public final class Candidate {
     if (startFailure != null) {
       vacancy.failed(ended.start, startFailure);
     }
-    long pause = retryMillis << Math.min(failures++, MAX_DOUBLINGS);
+    long pause = offer.terms.retryMillis() << Math.min(offer.failures++, MAX_DOUBLINGS);
     String what = startFailure == null ? "was undeployed by the application" : "failed to start";
     host.log(
         Level.ERROR,
         "Singleton %s %s. Another member may take over; this one is a candidate again in %s ms"
             .formatted(name, what, pause),
         startFailure);
-    resting = true;
-    host.after(pause, () -> change(() -> resting = false));
+    offer.resting = true;
+    host.after(pause, () -> change(() -> offer.resting = false));
   }
 }

@@ -1,10 +1,11 @@
 package io.gossip.services.singleton;
 
-import io.gossip.member.Member;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
 import io.gossip.services.Arrival;
+import io.gossip.services.Listing;
 import io.gossip.services.MinorityWait;
+import io.gossip.services.ServiceHost;
 import java.lang.System.Logger.Level;
 import java.util.List;
 
@@ -17,7 +18,7 @@ final class Claim {
 
   private static final long RETRY_MILLIS = 200;
 
-  private final Host host;
+  private final ServiceHost host;
   private final String name;
   private final Markers markers;
   private final Arrival arrival;
@@ -31,7 +32,7 @@ final class Claim {
    *
    * @param changed called when {@link #granted} should be asked again
    */
-  Claim(Host host, String name, Markers markers, MinorityWait wait, Runnable changed) {
+  Claim(ServiceHost host, String name, Markers markers, MinorityWait wait, Runnable changed) {
     this.host = host;
     this.name = name;
     this.markers = markers;
@@ -69,7 +70,7 @@ final class Claim {
   /** A new peer starts alone. It learns of the members first, and of their state last. */
   private void announce() {
     busy = true;
-    arrival.await(joined -> host.everywhere(missing -> spread(joined, missing), this::retry));
+    arrival.await(joined -> host.everywhere(missing -> spread(joined, missing), _ -> retry()));
   }
 
   private void spread(boolean joined, List<String> missing) {
@@ -106,17 +107,13 @@ final class Claim {
   /** Asks the peer, because its events may still be on their way to the markers. */
   private void requireVacant() {
     busy = true;
-    host.entries(
-        entries -> {
-          List<String> occupants =
-              entries.stream().filter(markers::occupies).map(StateEntry::peer).toList();
-          host.members(members -> requireDeparted(occupants, members), this::retry);
-        },
-        this::retry);
+    host.read(Marker.PREFIX + name, this::requireDeparted, _ -> retry());
   }
 
-  private void requireDeparted(List<String> occupants, List<Member> members) {
-    if (members.stream()
+  private void requireDeparted(Listing listing) {
+    List<String> occupants =
+        listing.entries().stream().filter(markers::occupies).map(StateEntry::peer).toList();
+    if (listing.members().stream()
         .filter(LiveKey::aliveOrSuspect)
         .anyMatch(member -> occupants.contains(member.name()))) {
       retry();

@@ -1,6 +1,7 @@
 package io.gossip.services.singleton;
 
 import io.gossip.services.Answer;
+import io.gossip.services.ServiceHost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,8 @@ public final class Election {
   /** The mandate service waits several seconds for the lock before it refuses. */
   private static final long ANSWER_MILLIS = 10_000;
 
-  private final Host host;
+  private final ServiceHost host;
+  private final Encoding encoding;
   private final String task;
   private final String id;
   private final boolean consensus;
@@ -35,7 +37,9 @@ public final class Election {
   /** Run once every fallback has deleted its state key. */
   private final List<Runnable> awaitingFallbacks = new ArrayList<>();
 
+  /** Empty once the election is closed. It is agreed only while there is no fallback. */
   private volatile Optional<Grant> grant = Optional.empty();
+
   private volatile long leaseEnd;
   private Runnable cancelLapse = () -> {};
   private @Nullable LowestName fallback;
@@ -48,11 +52,17 @@ public final class Election {
    * @param consensus false to follow {@link LowestName} even if the member has shared data
    * @param changed receives each new mandate, and an empty value when a mandate ends
    */
-  public Election(Host host, String task, boolean consensus, Consumer<Optional<Grant>> changed) {
+  public Election(
+      ServiceHost host,
+      Encoding encoding,
+      String task,
+      boolean consensus,
+      Consumer<Optional<Grant>> changed) {
     this.consensus = consensus;
     this.host = host;
+    this.encoding = encoding;
     this.task = task;
-    this.id = host.newId();
+    this.id = Long.toHexString(host.random());
     this.changed = changed;
   }
 
@@ -74,11 +84,8 @@ public final class Election {
           closed = true;
           change(Optional.empty());
           closeFallback();
-          // Each call sends its own request: the reply to an earlier one may end with the verticle.
           host.resign(
-              task,
               id,
-              RENEW_MILLIS,
               () -> {
                 awaitingFallbacks.add(done);
                 notifyIfWithdrawn();
@@ -106,20 +113,11 @@ public final class Election {
   }
 
   private void ask() {
-    ask(false);
-  }
-
-  /**
-   * Asks for the mandate.
-   *
-   * @param peerResponds whether the peer is known to run, so that a missing service will not start
-   */
-  private void ask(boolean peerResponds) {
     if (closed) {
       return;
     }
     if (!consensus) {
-      fallBack(true);
+      fallBack();
       return;
     }
     long asked = host.now();
@@ -131,16 +129,11 @@ public final class Election {
           if (!closed) {
             switch (answer.kind()) {
               case GRANTED, REFUSED -> decided(asked, answer);
-              case NO_CONSENSUS -> fallBack(true);
-              case NOT_SERVED -> fallBack(peerResponds);
-              case FAILED -> askSoon();
+              case NO_CONSENSUS -> fallBack();
+              case FAILED -> host.after(RENEW_MILLIS / 2, this::ask);
             }
           }
         });
-  }
-
-  private void askSoon() {
-    host.after(RENEW_MILLIS / 2, this::ask);
   }
 
   private void decided(long asked, Answer answer) {
@@ -163,15 +156,11 @@ public final class Election {
     host.after(Math.max(1, (leads ? RENEW_MILLIS : RENEW_MILLIS / 2) - age), this::ask);
   }
 
-  private void fallBack(boolean certain) {
+  private void fallBack() {
     if (fallback == null) {
       change(Optional.empty());
-      if (!certain) {
-        // A node that is starting serves mandates before it serves the member list.
-        host.members(members -> ask(true), this::askSoon);
-        return;
-      }
-      fallback = new LowestName(host.detached(), task, first -> host.later(() -> ranked(first)));
+      fallback =
+          new LowestName(host.detached(), encoding, task, first -> host.later(() -> ranked(first)));
     }
     host.after(ANSWER_MILLIS, this::ask);
   }
@@ -183,6 +172,7 @@ public final class Election {
   }
 
   private void change(Optional<Grant> next) {
+    assert next.isEmpty() || (!closed && next.get().agreed() == (fallback == null)) : task;
     if (!next.equals(grant)) {
       if (next.isPresent() && grant.isPresent()) {
         change(Optional.empty()); // another candidate may have led in between

@@ -6,7 +6,10 @@ import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
+import io.gossip.services.Failure;
+import io.gossip.services.Listing;
 import io.gossip.services.MinorityWait;
+import io.gossip.services.ServiceHost;
 import java.lang.System.Logger.Level;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,26 +20,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One state key, as all members have written it. Keeps this member's value in place across restarts
- * and rejoins of the peer. Its public methods are the input of {@link Host#follow}.
+ * and rejoins of the peer.
  */
-public final class LiveKey {
+final class LiveKey implements ServiceHost.Follower {
   private static final long RETRY_MILLIS = 1_000;
-  private static final long LINGER_MILLIS = 1_000;
 
-  private final Host host;
+  private final ServiceHost host;
   private final String key;
   private final @Nullable MinorityWait minorityWait;
   private final Runnable changed;
   private final Map<String, Member> members = new HashMap<>();
   private final Map<String, StateEntry> entries = new TreeMap<>();
   private Runnable unfollow = () -> {};
-  private boolean filled;
   private String self = "";
   private @Nullable Bytes wanted;
-  private boolean writing;
-  private Runnable afterWrite = () -> {};
   private boolean busy;
-  private boolean closed;
   private int failures;
 
   /**
@@ -45,7 +43,7 @@ public final class LiveKey {
    * @param minorityWait receives the changes to the members
    * @param changed called after a member or a value has changed
    */
-  LiveKey(Host host, String key, @Nullable MinorityWait minorityWait, Runnable changed) {
+  LiveKey(ServiceHost host, String key, @Nullable MinorityWait minorityWait, Runnable changed) {
     this.host = host;
     this.key = key;
     this.minorityWait = minorityWait;
@@ -53,7 +51,7 @@ public final class LiveKey {
   }
 
   void start() {
-    unfollow = host.follow(this);
+    unfollow = host.follow(key, this);
   }
 
   /** Returns this member's name, which is empty until the peer has responded. */
@@ -99,58 +97,42 @@ public final class LiveKey {
     return own != null && wanted != null && own.value().equals(wanted);
   }
 
-  /** Stops following and writing the key. Calls back when no write is in flight. */
-  void close(Runnable done) {
+  /** Stops following and writing the key. */
+  void close() {
     wanted = null;
-    closed = true;
-    // Vert.x warns of each event that is in flight to a removed consumer, and a withdrawal causes
-    // many.
-    host.after(LINGER_MILLIS, unfollow);
-    if (writing) {
-      afterWrite = done;
-    } else {
-      done.run();
-    }
+    unfollow.run();
   }
 
   /**
-   * Deletes this member's value after {@link #close}. Never fails: a peer that has left or stopped
-   * deletes transient keys itself.
+   * Deletes this member's value, after any write that is in flight. Never fails: a peer that has
+   * left or stopped deletes transient keys itself.
    */
   void delete(Runnable done) {
+    wanted = null;
     host.delete(key, done);
   }
 
   private void write() {
-    if (wanted == null || busy || !filled || !live(self) || written()) {
+    if (wanted != null && !busy && live(self) && !written()) {
+      busy = true;
+      host.write(key, wanted, this::writeEnded);
+    }
+  }
+
+  private void writeEnded(@Nullable Failure failure) {
+    if (failure == null) {
+      failures = 0;
+      resume();
       return;
     }
-    busy = true;
-    writing = true;
-    host.write(key, wanted, this::succeeded, this::failed);
-  }
-
-  private void succeeded() {
-    failures = 0;
-    writeEnded();
-    resume();
-  }
-
-  private void failed(Throwable cause) {
     // The first failure may only be a race with the peer's leave.
     if (++failures == 2) {
       host.log(
           Level.WARNING,
-          "Cannot write the state key " + key + "; retrying: " + cause.getMessage(),
+          "Cannot write the state key " + key + "; retrying: " + failure.message(),
           null);
     }
     host.after(RETRY_MILLIS, this::resume);
-    writeEnded();
-  }
-
-  private void writeEnded() {
-    writing = false;
-    afterWrite.run();
   }
 
   private void resume() {
@@ -159,20 +141,23 @@ public final class LiveKey {
   }
 
   private void update() {
-    if (filled && !closed) {
-      changed.run();
-      write();
-    }
+    changed.run();
+    write();
   }
 
-  /** Reports that the initial members and entries have been passed. */
-  public void filled() {
-    filled = true;
-    update();
+  @Override
+  public void listed(Listing listing) {
+    entries.clear();
+    listing.entries().forEach(this::apply);
+    replaceMembers(listing.members());
   }
 
-  /** Replaces the member list. The list is empty while the peer does not respond. */
-  public void members(Collection<Member> all) {
+  @Override
+  public void lost() {
+    replaceMembers(List.of());
+  }
+
+  private void replaceMembers(List<Member> all) {
     if (minorityWait != null) {
       minorityWait.members(host.now(), all);
     }
@@ -184,7 +169,7 @@ public final class LiveKey {
     update();
   }
 
-  /** Applies a change to the member list. */
+  @Override
   public void changed(MemberEvent event) {
     if (minorityWait != null) {
       minorityWait.changed(host.now(), event);
@@ -197,29 +182,18 @@ public final class LiveKey {
     update();
   }
 
-  /** Replaces the entries. Those of other keys are ignored. */
-  public void state(List<StateEntry> all) {
-    entries.clear();
-    all.forEach(this::apply);
+  @Override
+  public void changed(StateEntry entry) {
+    apply(entry);
     update();
   }
 
-  /** Applies an entry that was set or removed. Those of other keys are ignored. */
-  public void state(StateEntry entry) {
-    if (apply(entry)) {
-      update();
-    }
-  }
-
-  private boolean apply(StateEntry entry) {
-    if (!entry.key().equals(key)) {
-      return false;
-    }
+  private void apply(StateEntry entry) {
+    assert entry.key().equals(key) : entry;
     if (entry.gone()) {
       entries.remove(entry.peer());
     } else {
       entries.put(entry.peer(), entry);
     }
-    return true;
   }
 }

@@ -2,6 +2,7 @@ package io.gossip.services.singleton;
 
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
+import io.gossip.services.ServiceHost;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,8 +29,9 @@ final class LowestName {
     }
   }
 
-  private final Host host;
-  private final String task;
+  private final ServiceHost host;
+  private final Encoding encoding;
+  private final String key;
   private final Consumer<Boolean> handler;
   private final LiveKey candidates;
   private final Map<String, Doubt> doubts = new HashMap<>();
@@ -39,15 +41,16 @@ final class LowestName {
    *
    * @param handler may receive the same value repeatedly
    */
-  LowestName(Host host, String task, Consumer<Boolean> handler) {
+  LowestName(ServiceHost host, Encoding encoding, String task, Consumer<Boolean> handler) {
     this.host = host;
-    this.task = task;
+    this.encoding = encoding;
+    this.key = Election.PREFIX + task;
     this.handler = handler;
-    host.countCandidacies(task, 1);
-    this.candidates = new LiveKey(host, Election.PREFIX + task, null, this::update);
+    host.countWriters(key, 1);
+    this.candidates = new LiveKey(host, key, null, this::update);
     host.later(
         () -> {
-          candidates.put(host.encoding().candidacy());
+          candidates.put(encoding.candidacy());
           candidates.start();
         });
   }
@@ -57,7 +60,7 @@ final class LowestName {
     doubts.keySet().retainAll(candidates.entries().stream().map(StateEntry::peer).toList());
     handler.accept(
         candidates.entries().stream()
-            .filter(host.encoding()::isCandidacy)
+            .filter(encoding::isCandidacy)
             .map(StateEntry::peer)
             .filter(name -> candidates.live(name) && !doubts.containsKey(name))
             .min(Comparator.naturalOrder())
@@ -89,12 +92,13 @@ final class LowestName {
 
   /** Withdraws. Call it once. */
   void close(Runnable done) {
-    host.later(() -> candidates.close(() -> withdraw(done)));
+    host.later(() -> withdraw(done));
   }
 
   /** The candidacies of one process share a key, which the last one deletes. */
   private void withdraw(Runnable done) {
-    if (host.countCandidacies(task, -1) == 0) {
+    candidates.close();
+    if (host.countWriters(key, -1) == 0) {
       candidates.delete(done);
     } else {
       done.run();

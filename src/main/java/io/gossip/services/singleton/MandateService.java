@@ -1,7 +1,10 @@
 package io.gossip.services.singleton;
 
 import io.gossip.services.Answer;
+import io.gossip.services.Failure;
 import io.gossip.services.Scheduler;
+import io.gossip.services.ServiceHost;
+import io.gossip.services.ServiceLock;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +14,9 @@ import java.util.function.Consumer;
 
 /** Holds a task's lock while its leader renews the mandate. Used on one event loop. */
 public final class MandateService {
+  /** The prefix of a task's lock. The task name follows. */
+  public static final String LOCK_PREFIX = "gossip.leader.";
+
   private static final long WAIT_MILLIS = 5_000;
 
   /** A leader that has not asked again in this time has ended or stalls. */
@@ -19,36 +25,24 @@ public final class MandateService {
   /** The locks of the cluster's shared data. */
   @FunctionalInterface
   public interface Locks {
-    /**
-     * Acquires a lock.
-     *
-     * @param denied receives {@link Answer#REFUSED} after a timeout or failure, or an answer of the
-     *     kind {@code NO_CONSENSUS}
-     */
-    void acquire(String name, long waitMillis, Consumer<Lock> acquired, Consumer<Answer> denied);
-  }
-
-  /** An acquired lock with a fencing token. */
-  public interface Lock {
-    long fence();
-
-    /** Reports whether the lock was held at some point during this call. */
-    void check(Consumer<Boolean> held, Consumer<Throwable> failed);
-
-    void release();
+    /** See {@link ServiceHost#lock}. */
+    void acquire(
+        String name, long waitMillis, Consumer<ServiceLock> acquired, Consumer<Failure> failed);
   }
 
   private static final class Held {
-    final Lock lock;
+    final ServiceLock lock;
     Runnable cancelExpiry = () -> {};
 
-    Held(Lock lock) {
+    Held(ServiceLock lock) {
       this.lock = lock;
     }
   }
 
   private final Scheduler scheduler;
   private final Locks locks;
+
+  /** The locks by candidacy. A candidacy holds at most one. */
   private final Map<String, Held> all = new LinkedHashMap<>();
 
   /** The candidacies that wait for a lock and have not resigned. */
@@ -97,26 +91,31 @@ public final class MandateService {
   private void acquire(String task, String id, Consumer<Answer> reply) {
     waiting.add(id);
     locks.acquire(
-        "gossip.leader." + task,
+        LOCK_PREFIX + task,
         WAIT_MILLIS,
         lock -> reply.accept(acquired(id, lock)),
-        denial -> reply.accept(waiting.remove(id) ? denial : Answer.REFUSED));
+        failure ->
+            reply.accept(
+                waiting.remove(id) && failure.code() == Failure.CONFLICT
+                    ? Answer.failed(failure)
+                    : Answer.REFUSED));
   }
 
-  private Answer acquired(String id, Lock lock) {
+  private Answer acquired(String id, ServiceLock lock) {
     if (!waiting.remove(id)) {
       lock.release();
       return Answer.REFUSED;
     }
     Held held = new Held(lock);
-    all.put(id, held);
+    Held replaced = all.put(id, held);
+    assert replaced == null : "two locks for " + id;
     return renew(id, held);
   }
 
   private Answer renew(String id, Held held) {
     held.cancelExpiry.run();
     held.cancelExpiry = scheduler.after(LEASE_MILLIS, () -> release(id));
-    return Answer.granted(held.lock.fence());
+    return Answer.granted(held.lock.token());
   }
 
   private void release(String id) {

@@ -2,6 +2,7 @@ package io.gossip.services.singleton;
 
 import io.gossip.member.StateEntry;
 import io.gossip.services.MinorityWait;
+import io.gossip.services.ServiceHost;
 import io.gossip.services.singleton.Marker.Phase;
 import java.util.Comparator;
 import java.util.Map;
@@ -11,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What the live candidates of one singleton have published. */
 final class Markers {
-  private final Host host;
-  private final String key;
+  private final ServiceHost host;
+  private final Encoding encoding;
   private final LiveKey entries;
   private final Overlaps overlaps;
   private final Runnable changed;
@@ -20,16 +21,20 @@ final class Markers {
   private final Moves moves = new Moves();
   private long highestTerm;
   private long lowestTerm;
-  private boolean published;
-  private boolean closed;
   private volatile @Nullable String running;
 
-  Markers(Host host, String name, MinorityWait minorityWait, Overlaps overlaps, Runnable changed) {
+  Markers(
+      ServiceHost host,
+      Encoding encoding,
+      String name,
+      MinorityWait minorityWait,
+      Overlaps overlaps,
+      Runnable changed) {
     this.host = host;
-    this.key = Marker.PREFIX + name;
+    this.encoding = encoding;
     this.overlaps = overlaps;
     this.changed = changed;
-    this.entries = new LiveKey(host, key, minorityWait, this::update);
+    this.entries = new LiveKey(host, Marker.PREFIX + name, minorityWait, this::update);
   }
 
   void start() {
@@ -39,7 +44,7 @@ final class Markers {
   private void update() {
     live.clear();
     for (StateEntry entry : entries.entries()) {
-      host.encoding()
+      encoding
           .decode(entry)
           .ifPresent(
               marker -> {
@@ -84,6 +89,10 @@ final class Markers {
     return moves.last();
   }
 
+  String self() {
+    return entries.self();
+  }
+
   boolean selfLive() {
     return entries.live(entries.self());
   }
@@ -124,9 +133,8 @@ final class Markers {
 
   /** Whether an entry is another member's claim or instance, whether or not it is live. */
   boolean occupies(StateEntry entry) {
-    return entry.key().equals(key)
-        && !entry.peer().equals(entries.self())
-        && host.encoding().decode(entry).filter(marker -> marker.phase().occupies()).isPresent();
+    return !entry.peer().equals(entries.self())
+        && encoding.decode(entry).filter(marker -> marker.phase().occupies()).isPresent();
   }
 
   /**
@@ -145,16 +153,15 @@ final class Markers {
   }
 
   void publish(Marker own) {
-    if (!closed) {
-      published = true;
-      entries.put(host.encoding().encode(own));
-    }
+    entries.put(encoding.encode(own));
   }
 
-  /** Stops following, and deletes this member's marker. */
-  void close(Runnable done) {
-    closed = true;
-    running = null;
-    entries.close(published ? () -> entries.delete(done) : done);
+  /** Deletes this member's marker until the next {@link #publish}. */
+  void retract(Runnable done) {
+    entries.delete(done);
+  }
+
+  void close() {
+    entries.close();
   }
 }

@@ -135,7 +135,8 @@ class BusServiceTest {
   void servicesFindThePeerOnlyWhileItIsDeployed() throws Exception {
     assertSame(LoopbackPeers.nodeOf(peer).calls(), LocalMember.of(peers.vertx(), "a").calls());
     await(LoopbackPeers.nodeOf(peer).close());
-    assertThatThrownBy(() -> await(LocalMember.of(peers.vertx(), "a").joined()))
+    assertThatThrownBy(
+            () -> await(LocalMember.of(peers.vertx(), "a").peer().orElseThrow().inStep()))
         .hasMessage("the peer is not running");
     await(peers.vertx().undeploy(peer.deploymentID()));
     assertNull(LocalMember.of(peers.vertx(), "a").calls());

@@ -1,6 +1,9 @@
 package io.gossip.services.jobs;
 
 import io.gossip.member.internal.Problem;
+import io.gossip.services.Failure;
+import io.gossip.services.PartialHost;
+import io.gossip.services.ServiceLock;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,8 +23,6 @@ final class SimulatedJob {
   /** A multiple of every period in the tests. */
   static final long START = 20_000 * 86_400_000L;
 
-  private static final long LOCK_WAIT_MILLIS = 10_000;
-
   private record Event(long at, long order, Runnable action) {}
 
   /** What the application sees of a run. Its start is on its member's clock. */
@@ -40,7 +41,7 @@ final class SimulatedJob {
       this.member = member;
       this.due = due;
       this.token = token;
-      this.start = member.now();
+      this.start = member.wallTime();
     }
 
     @Override
@@ -109,7 +110,7 @@ final class SimulatedJob {
     }
   }
 
-  final class Member implements JobRunner.Host {
+  final class Member implements JobRunner.Work {
     final String name;
     final JobRunner runner;
     private final long clockOffset;
@@ -123,12 +124,12 @@ final class SimulatedJob {
     private Member(String name, Schedule schedule, long clockOffset) {
       this.name = name;
       this.clockOffset = clockOffset;
-      runner = new JobRunner(this, "report", name, schedule);
-      runner.start();
+      runner = new JobRunner(PartialHost.of(this), "report", schedule, this);
+      runner.start(() -> name);
     }
 
     List<Problem> problems(boolean vacant) {
-      return runner.status().problems(now(), vacant);
+      return runner.status().problems(wallTime(), vacant);
     }
 
     void crash() {
@@ -173,7 +174,7 @@ final class SimulatedJob {
     }
 
     /** A failed call takes effect in half of the cases, and possibly after its failure. */
-    private <T> void call(Supplier<T> effect, Consumer<T> done, Consumer<Throwable> failed) {
+    private <T> void call(Supplier<T> effect, Consumer<T> done, Consumer<Failure> failed) {
       if (!dataAvailable || random.nextDouble() < callFailures) {
         if (dataAvailable && random.nextBoolean()) {
           after(
@@ -182,7 +183,7 @@ final class SimulatedJob {
                 var _ = effect.get();
               });
         }
-        later(1_000, () -> failed.accept(new IllegalStateException("no quorum")));
+        later(1_000, () -> failed.accept(new Failure(Failure.NO_ANSWER, "no quorum")));
         return;
       }
       after(
@@ -193,22 +194,19 @@ final class SimulatedJob {
           });
     }
 
-    @Override
-    public long now() {
+    long wallTime() {
       return now + clockOffset;
     }
 
-    @Override
-    public boolean stopping() {
+    boolean stopping() {
       return false;
     }
 
-    @Override
-    public Runnable at(long time, Runnable action) {
+    Runnable at(long time, Runnable action) {
       boolean[] cancelled = {false};
       if (time != Schedule.NEVER) {
         later(
-            time - now(),
+            time - wallTime(),
             () -> {
               if (!cancelled[0]) {
                 action.run();
@@ -218,17 +216,17 @@ final class SimulatedJob {
       return () -> cancelled[0] = true;
     }
 
-    @Override
-    public void read(Consumer<@Nullable String> done, Consumer<Throwable> failed) {
+    void get(String map, String key, Consumer<@Nullable String> done, Consumer<Failure> failed) {
       call(() -> stored, done, failed);
     }
 
-    @Override
-    public void write(
+    void compareAndSet(
+        String map,
+        String key,
         @Nullable String expected,
         String value,
         Consumer<Boolean> done,
-        Consumer<Throwable> failed) {
+        Consumer<Failure> failed) {
       call(
           () -> {
             boolean matches = Objects.equals(stored, expected);
@@ -239,17 +237,16 @@ final class SimulatedJob {
           failed);
     }
 
-    @Override
-    public void lock(Consumer<JobRunner.Lock> done, Consumer<Throwable> failed) {
+    void lock(String lock, long waitMillis, Consumer<ServiceLock> done, Consumer<Failure> failed) {
       expelled = false;
       Hold hold = new Hold();
       hold.granted = () -> later(1 + random.nextInt(10), () -> done.accept(hold));
       later(
-          LOCK_WAIT_MILLIS,
+          waitMillis,
           () -> {
             if (hold.token == 0) {
               lockQueue.remove(hold);
-              failed.accept(new IllegalStateException("timed out"));
+              failed.accept(new Failure(Failure.NO_ANSWER, "timed out"));
             }
           });
       if (dataAvailable) {
@@ -275,12 +272,11 @@ final class SimulatedJob {
           });
     }
 
-    @Override
-    public void log(Level level, String message, @Nullable Throwable cause) {
+    void log(Level level, String message, @Nullable Throwable cause) {
       log.add(level + " " + message);
     }
 
-    private final class Hold implements JobRunner.Lock {
+    private final class Hold implements ServiceLock {
       long token;
       Runnable granted = () -> {};
 
@@ -294,7 +290,7 @@ final class SimulatedJob {
       }
 
       @Override
-      public void check(Consumer<Boolean> held, Consumer<Throwable> failed) {
+      public void check(Consumer<Boolean> held, Consumer<Failure> failed) {
         call(() -> lockQueue.peek() == this, held, failed);
       }
 

@@ -25,7 +25,7 @@ class ReunionTest {
 
   private static void introduce(Node to, Node other) {
     to.see(other, MemberEventType.JOIN, MemberState.ALIVE);
-    to.later(() -> to.member.announcement(other.name, other.announcement));
+    to.later(() -> to.hear(other));
   }
 
   /** Starts the servers a and c, and b without a link to them, like an only seed that restarts. */

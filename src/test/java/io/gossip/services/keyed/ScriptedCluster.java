@@ -1,6 +1,7 @@
 package io.gossip.services.keyed;
 
 import io.gossip.bus.SampleMembers;
+import io.gossip.bus.internal.KeyedJson;
 import io.gossip.member.Bytes;
 import io.gossip.member.Evidence;
 import io.gossip.member.Member;
@@ -8,10 +9,18 @@ import io.gossip.member.MemberCounts;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
+import io.gossip.member.StateEntry;
+import io.gossip.member.StateVersion;
 import io.gossip.services.Failure;
+import io.gossip.services.Listing;
+import io.gossip.services.PartialHost;
+import io.gossip.services.Scheduler;
 import io.gossip.services.SeedSearch;
+import io.gossip.services.ServiceHost;
+import io.gossip.services.ServiceLock;
 import io.gossip.services.calls.CallRecorder;
 import io.gossip.sim.VirtualTime;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,7 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -123,9 +134,7 @@ final class ScriptedCluster {
     }
     nodes.put(name, node);
     node.member.start();
-    node.member.members(all);
-    node.member.announcements(node.announcements());
-    node.member.filled();
+    node.follower.listed(new Listing(all, node.entries()));
     if (settings != null) {
       node.member.addWorker(1, settings, failure -> {});
     }
@@ -231,7 +240,17 @@ final class ScriptedCluster {
     return nodes.values().stream().filter(other -> other.running && !other.equals(node)).toList();
   }
 
-  final class Node implements KeyedHost {
+  private record Token(long token) implements ServiceLock {
+    @Override
+    public void check(Consumer<Boolean> held, Consumer<Failure> failed) {
+      throw new AssertionError("the lock of a roster is not checked");
+    }
+
+    @Override
+    public void release() {}
+  }
+
+  final class Node implements KeyedHost, Scheduler {
     final CallRecorder recorder = new CallRecorder();
     final String name;
     final KeyedMember member;
@@ -244,12 +263,14 @@ final class ScriptedCluster {
     private final Set<String> instances = new HashSet<>();
     private final List<Runnable> backlog = new ArrayList<>();
     @Nullable Announcement announcement;
+    private ServiceHost.Follower follower;
+    BiFunction<String, Bytes, Bytes> endpoint;
     private boolean running = true;
     boolean paused;
 
     private Node(String name) {
       this.name = name;
-      this.member = new KeyedMember("s", PLAIN, this);
+      this.member = new KeyedMember("s", PLAIN, PartialHost.of(this), this, KeyedJson.JSON);
     }
 
     Call request(String key) {
@@ -289,18 +310,34 @@ final class ScriptedCluster {
     void see(Node other, MemberEventType type, MemberState state, Evidence evidence) {
       Member seen = SampleMembers.plain(other.name, state, 1);
       MemberCounts counts = MemberCounts.of(List.of(seen));
-      later(() -> member.changed(new MemberEvent("run", 1, 0, type, seen, counts, "", evidence)));
+      later(() -> follower.changed(new MemberEvent("run", 1, 0, type, seen, counts, "", evidence)));
     }
 
     private boolean reaches(Node other) {
       return other.running && !broken.contains(List.of(name, other.name));
     }
 
-    private List<Announcement> announcements() {
+    private List<StateEntry> entries() {
       return nodes.values().stream()
           .filter(other -> reaches(other) && other.announcement != null)
-          .map(other -> other.announcement)
+          .map(other -> other.entry(other.announcement))
           .toList();
+    }
+
+    private StateEntry entry(@Nullable Announcement own) {
+      Bytes value = own == null ? Bytes.EMPTY : KeyedJson.JSON.encode("s", own);
+      return new StateEntry(
+          name, "keyed.s", value, new StateVersion(1, 1), 0, OptionalLong.empty(), "", false);
+    }
+
+    /** Delivers another member's current announcement. */
+    void hear(Node other) {
+      follower.changed(other.entry(other.announcement));
+    }
+
+    Runnable follow(String key, ServiceHost.Follower added) {
+      follower = added;
+      return () -> {};
     }
 
     @Override
@@ -308,8 +345,7 @@ final class ScriptedCluster {
       return time.now() + clockOffset;
     }
 
-    @Override
-    public long wallTime() {
+    long wallTime() {
       return time.now();
     }
 
@@ -328,38 +364,32 @@ final class ScriptedCluster {
       return () -> cancelled[0] = true;
     }
 
-    @Override
-    public void later(Runnable action) {
+    void later(Runnable action) {
       after(0, action);
     }
 
-    @Override
-    public long newSession() {
+    long random() {
       return ++lastSession;
     }
 
-    @Override
-    public long connect() {
+    long serve(String served, BiFunction<String, Bytes, Bytes> handler) {
+      endpoint = handler;
       return 1;
     }
 
-    @Override
-    public void checkPeer(Consumer<@Nullable Failure> done) {
-      later(() -> done.accept(null));
-    }
-
-    @Override
-    public void call(
+    void call(
         String target,
         @Nullable String via,
+        String called,
         Bytes payload,
         long timeoutMillis,
         Consumer<Bytes> response,
-        Consumer<Transfer.Failure> failed) {
+        Consumer<Failure> failed) {
       Node to = nodes.get(target);
       Node relay = via == null ? this : nodes.get(via);
       if (!reaches(relay) || !relay.reaches(to)) {
-        after(timeoutMillis, () -> failed.accept(Transfer.Failure.NOT_DELIVERED));
+        after(
+            timeoutMillis, () -> failed.accept(new Failure(Failure.UNAVAILABLE, "not delivered")));
         return;
       }
       boolean[] late = {false};
@@ -368,12 +398,12 @@ final class ScriptedCluster {
               timeoutMillis,
               () -> {
                 late[0] = true;
-                failed.accept(Transfer.Failure.UNKNOWN);
+                failed.accept(new Failure(Failure.NO_ANSWER, "no response"));
               });
       to.after(
           1,
           () -> {
-            Bytes ack = to.member.receive(name, payload);
+            Bytes ack = to.endpoint.apply(name, payload);
             if (!late[0]) {
               cancelTimeout.run();
               after(1, () -> response.accept(ack));
@@ -381,14 +411,15 @@ final class ScriptedCluster {
           });
     }
 
-    @Override
-    public void announce(Announcement own, Consumer<@Nullable Failure> done) {
-      publish(own);
+    void write(String key, Bytes value, Consumer<@Nullable Failure> done) {
+      StateEntry written =
+          new StateEntry(
+              name, key, value, new StateVersion(1, 1), 0, OptionalLong.empty(), "", false);
+      publish(KeyedJson.JSON.decode(written).orElseThrow());
       later(() -> done.accept(null));
     }
 
-    @Override
-    public void withdraw(long timeoutMillis, Runnable done) {
+    void delete(String key, Runnable done) {
       publish(null);
       later(done);
     }
@@ -402,53 +433,63 @@ final class ScriptedCluster {
       announcement = own;
       for (Node other : nodes.values()) {
         if (reaches(other)) {
-          other.after(1, () -> other.member.announcement(name, own));
+          other.after(1, () -> other.follower.changed(entry(own)));
         }
       }
     }
 
-    @Override
-    public SeedSearch seedSearch() {
+    SeedSearch seedSearch() {
       return SeedSearch.NONE;
     }
 
-    @Override
-    public void catchUp(Consumer<Boolean> done) {
+    void catchUp(Consumer<Boolean> done) {
       later(() -> done.accept(true));
     }
 
-    @Override
-    public void awaitEverywhere(Consumer<@Nullable Failure> done) {
-      after(5, () -> done.accept(null));
+    void everywhere(Consumer<List<String>> missing, Consumer<Failure> failed) {
+      after(5, () -> missing.accept(List.of()));
     }
 
-    @Override
-    public void listAnnouncements(Consumer<List<Announcement>> listed, Consumer<Failure> failed) {
-      later(() -> listed.accept(announcements()));
+    void read(String key, Consumer<Listing> done, Consumer<Failure> failed) {
+      later(() -> done.accept(new Listing(List.of(SampleMembers.self(name, 1)), entries())));
     }
 
-    @Override
-    public void readRoster(long timeoutMillis, Consumer<Roster> stored, Consumer<Failure> failed) {
-      changeRoster(-1, List.of(), timeoutMillis, stored, failed);
-    }
-
-    @Override
-    public void changeRoster(
-        long token,
-        List<Status> servers,
-        long timeoutMillis,
-        Consumer<Roster> stored,
-        Consumer<Failure> failed) {
-      if (!rosterAvailable) {
-        after(timeoutMillis, () -> failed.accept(new Failure(Failure.NO_ANSWER, "timeout")));
-        return;
+    /** While the roster is not available, the member's own timeout ends the call. */
+    void get(String map, String key, Consumer<String> done, Consumer<Failure> failed) {
+      if (rosterAvailable) {
+        String stored = KeyedJson.JSON.encodeRoster(roster);
+        after(1, () -> done.accept(stored));
       }
-      if (token == roster.token()) {
-        roster = new Roster(token + 1, token, servers, rosterHasQuorum, roster.group());
+    }
+
+    void lock(String lock, long millis, Consumer<ServiceLock> done, Consumer<Failure> failed) {
+      later(() -> done.accept(new Token(roster.token() + 1)));
+    }
+
+    void compareAndSet(
+        String map,
+        String key,
+        String expected,
+        String value,
+        Consumer<Boolean> written,
+        Consumer<Failure> failed) {
+      boolean matches = expected.equals(KeyedJson.JSON.encodeRoster(roster));
+      if (matches) {
+        Roster next = KeyedJson.JSON.decodeRoster(value);
+        roster =
+            new Roster(
+                next.token(), next.previous(), next.servers(), rosterHasQuorum, roster.group());
         rosterWrites++;
       }
-      Roster read = roster;
-      after(2, () -> stored.accept(read));
+      later(() -> written.accept(matches));
+    }
+
+    void origin(Consumer<OptionalLong> done, Consumer<Failure> failed) {
+      after(
+          1,
+          () ->
+              done.accept(
+                  rosterHasQuorum ? OptionalLong.of(roster.group()) : OptionalLong.empty()));
     }
 
     /** Runs a function after those that wait for the thread. */
@@ -516,13 +557,11 @@ final class ScriptedCluster {
       return lastRelease == Long.MIN_VALUE ? lastRelease : lastRelease + clockOffset;
     }
 
-    @Override
-    public CallRecorder calls() {
+    CallRecorder calls() {
       return recorder;
     }
 
-    @Override
-    public void warn(String problem, @Nullable Throwable cause) {
+    void log(Level level, String problem, @Nullable Throwable cause) {
       warnings.add(problem + (cause == null ? "" : " <" + cause.getMessage() + ">"));
     }
 

@@ -225,7 +225,7 @@ class TakeoverTest {
     assertServedByTheMajority(ofC.get(0), 50);
     cluster.setLink("c", "d", false);
     Node d = cluster.start("d", PLAIN);
-    d.member.announcement("c", c.announcement); // Shared state keeps that of a failed member.
+    d.hear(c); // Shared state keeps that of a failed member.
     cluster.run(100);
     keysOf("c", 20, "a", "b", "c", "d").stream().skip(ofC.size()).forEach(d::request);
     cluster.run(5_000);

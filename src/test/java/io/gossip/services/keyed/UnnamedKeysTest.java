@@ -45,8 +45,7 @@ class UnnamedKeysTest {
   private Node startApart(String name, Node... unreachable) {
     Stream.of(unreachable).forEach(other -> cluster.setLink(name, other.name, false));
     Node node = cluster.start(name, NEVER_IDLE);
-    Stream.of(unreachable)
-        .forEach(other -> node.member.announcement(other.name, other.announcement));
+    Stream.of(unreachable).forEach(other -> node.hear(other));
     cluster.run(100);
     return node;
   }
@@ -157,7 +156,7 @@ class UnnamedKeysTest {
 
   private void supersedeAsRelease050() {
     long session = a.member.endpoint().status().session();
-    a.member.receive(
+    a.endpoint.apply(
         "c",
         BatchCodec.encode(new Batch(99, session, 0, 1, List.of(new KeyedMessage.Superseded()))));
   }

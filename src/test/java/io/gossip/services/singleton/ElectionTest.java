@@ -2,7 +2,9 @@ package io.gossip.services.singleton;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.services.Answer;
+import io.gossip.services.ServiceHost;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,19 +23,20 @@ class ElectionTest {
   private final List<Timer> timers = new ArrayList<>();
   private final List<Consumer<Answer>> requests = new ArrayList<>();
   private final List<Optional<Grant>> changes = new ArrayList<>();
-  private final Election election = new Election(host(), "cron", true, changes::add);
+  private final Election election =
+      new Election(host(), SingletonMarker.JSON, "cron", true, changes::add);
   private long now;
 
   /** An election with consensus needs only the clock and the mandate service of its host. */
   @SuppressWarnings("unchecked")
-  private Host host() {
-    return (Host)
+  private ServiceHost host() {
+    return (ServiceHost)
         Proxy.newProxyInstance(
-            Host.class.getClassLoader(),
-            new Class<?>[] {Host.class},
+            ServiceHost.class.getClassLoader(),
+            new Class<?>[] {ServiceHost.class},
             (host, method, arguments) ->
                 switch (method.getName()) {
-                  case "newId" -> "id";
+                  case "random" -> 1L;
                   case "now" -> now;
                   case "later" -> after(0, (Runnable) arguments[0]);
                   case "after" -> after((Long) arguments[0], (Runnable) arguments[1]);
@@ -96,5 +99,28 @@ class ElectionTest {
   void theMandateEndsWithItsLeaseWhileTimersDoNotRun() {
     now = 3_000;
     assertEquals(Optional.empty(), election.grant());
+  }
+
+  @Test
+  void aLongWaitForTheLockDoesNotShortenTheLease() {
+    requests.clear();
+    changes.clear();
+    timers.clear();
+    new Election(host(), SingletonMarker.JSON, "cron", true, changes::add).start();
+    answerAt(2_900, 8);
+    answerAt(2_901, 8);
+    runUntil(5_900);
+    assertEquals(List.of(Optional.of(new Grant(true, 8))), changes);
+  }
+
+  /** As when the database that keeps the locks is down. */
+  @Test
+  void anImmediateRefusalIsRetriedAfterAPause() {
+    runUntil(1_000);
+    requests.removeFirst().accept(Answer.REFUSED);
+    runUntil(1_499);
+    assertEquals(0, requests.size());
+    runUntil(1_500);
+    assertEquals(1, requests.size());
   }
 }
