@@ -6,7 +6,7 @@
 #   CHECK: a name from --list, or its start for all of its parts: seeds-2, seeds
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-release=dc4bb6d4
+release=0ee51b15
 out=target/long-checks
 all=(tests seeds-{1..4} soak durable-soak fuzz)
 

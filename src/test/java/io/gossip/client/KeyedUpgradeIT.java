@@ -9,9 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A {@link KeyedRollingUpdate} from the latest release, whose service is not exclusive by default.
- */
+/** A {@link KeyedRollingUpdate} from the latest release. */
 @NoRetry
 @Timeout(value = 400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KeyedUpgradeIT {

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /** Compiles an earlier release from the Git history, against the dependencies of this build. */
 public final class Release {
-  /** The commit of 0.8.0, from which all tests of upgrades and rollbacks start. */
-  public static final String LATEST = "dc4bb6d4";
+  /** The commit of 0.9.0, from which all tests of upgrades and rollbacks start. */
+  public static final String LATEST = "0ee51b15";
 
   /** A release runs its own examples, because later ones can need a later API or option. */
   private static final List<String> SOURCES =

@@ -2,7 +2,6 @@ package io.gossip.soak;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -167,10 +166,7 @@ public final class SoakCommand implements Callable<Integer> {
     Cluster.Template template =
         durable || check == Check.RESTART ? tested.withDataDirectory() : tested;
     if (check == Check.SOAK) {
-      // 0.8.0 rejects "encrypt: none".
-      JsonObject withoutKey = JsonObject.of("gossip", new JsonObject().putNull("encrypt"));
-      Cluster.Template release =
-          upgradeFrom == null ? tested : current.withJar(upgradeFrom).with(withoutKey);
+      Cluster.Template release = upgradeFrom == null ? tested : current.withJar(upgradeFrom);
       Cluster.Template initial = durable && !convert ? release.withDataDirectory() : release;
       Soak.run(
           new Soak.Plan(
