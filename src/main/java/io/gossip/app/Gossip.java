@@ -257,7 +257,7 @@ public final class Gossip {
    *
    * @param ttlMillis the length of the window, at least 1; ignored while a window is open
    * @return fails like a write to a map, and with {@code IllegalStateException} if this share is
-   *     closed, if the member has no shared data, or while a member of 0.8.0 shares the Raft group
+   *     closed, or if the member has no shared data
    * @since 0.9.0
    */
   public Future<Long> increment(String name, long ttlMillis) {

@@ -119,7 +119,7 @@ class MissedEventsTest {
     }
   }
 
-  /** A Serf agent or a member of 0.8.0 may pass an event on without its ID. */
+  /** A Serf agent may pass an event on without its ID. */
   @Test
   void aCopyWithoutAnIdFillsTheGapInItsSendersNumbers() {
     sim.startGroup(2);

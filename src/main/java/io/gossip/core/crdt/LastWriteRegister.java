@@ -101,7 +101,7 @@ public record LastWriteRegister(Map<String, Write> writes) implements Part<LastW
     return winner().map(LastWriteRegister::of).orElse(EMPTY);
   }
 
-  /** A copy names its writer. Release 0.8.0 ignores that field, and takes the owner for it. */
+  /** A copy names its writer. */
   @Override
   public Bytes encode(String owner) {
     Write write = winner().orElseThrow();

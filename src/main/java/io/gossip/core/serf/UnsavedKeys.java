@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The message with which a member's list of keys says that it cannot save them. Serf and releases
- * before 0.9.0 accept such a message, but send none. It has fingerprints, because Serf logs it.
+ * The message with which a member's list of keys says that it cannot save them. Serf accepts such a
+ * message, but sends none. It has fingerprints, because Serf logs it.
  */
 @NullMarked
 final class UnsavedKeys {

@@ -12,7 +12,7 @@ import java.util.List;
 final class EventSummaryCodec {
   static final String KEY = "EventSummary";
 
-  /** Follows {@link #KEY} with {@link Block#senders} of each block. 0.8.0 does not send it. */
+  /** Follows {@link #KEY} with {@link Block#senders} of each block. */
   private static final String SENDERS = "EventSummarySenders";
 
   /** The member, both ends of the range, and then the count and the hash of each block. */
@@ -50,13 +50,11 @@ final class EventSummaryCodec {
     for (int left = values / 2; left > 0; left--) {
       blocks.add(new Block((int) in.unsigned(Integer.MAX_VALUE), in.number(), 0));
     }
-    if (furtherKeys > 0 && in.key().equals(SENDERS)) {
-      if (in.arrayHeader() != blocks.size()) {
-        throw new DecodeException(DropReason.MALFORMED);
-      }
-      for (int i = 0; i < blocks.size(); i++) {
-        blocks.set(i, new Block(blocks.get(i).count(), blocks.get(i).hash(), in.number()));
-      }
+    if (furtherKeys == 0 || !in.key().equals(SENDERS) || in.arrayHeader() != blocks.size()) {
+      throw new DecodeException(DropReason.MALFORMED);
+    }
+    for (int i = 0; i < blocks.size(); i++) {
+      blocks.set(i, new Block(blocks.get(i).count(), blocks.get(i).hash(), in.number()));
     }
     return new EventSummary(member, from, until, blocks);
   }

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Requests whose two directions are each one direct message with a JSON body. Release 0.8.0 serves
+ * Requests whose two directions are each one direct message with a JSON body. Release 0.9.0 serves
  * its status and recoveries only in this way. Nothing is sent twice. Used on the node's context
  * only.
  */

@@ -28,7 +28,7 @@ final class RecoveryRequests extends MessageRequests {
   private static final Logger AUDIT = LoggerFactory.getLogger("gossip.audit");
   private static final String ACTION = "raft.recover";
 
-  /** Replaces {@code request} if data is named, as release 0.8.0 expects. */
+  /** Replaces {@code request} if data is named, as release 0.9.0 expects. */
   private static final String KEEP_REQUEST = "keepRequest";
 
   /** Longer than a node tries to recover, and shorter than the event bus timeout. */

@@ -6,18 +6,19 @@ import io.gossip.member.Bytes;
 
 /** Advertises the feature level inside a node's description, so that both arrive together. */
 public final class FeatureLevel {
-  /** The lowest level that this release works with, which is that of 0.8.0. */
-  public static final int SUPPORTED = 2;
-
-  /** The level of this release, which adds the increment that expires. */
-  public static final int CURRENT = 3;
+  /**
+   * The level of 0.9.0, the oldest release that can share data with this one. No later release has
+   * added a level, so it is also the one that this node advertises.
+   */
+  public static final int SUPPORTED = 3;
 
   private static final String FIELD = VertxNode.FEATURE_LEVEL;
 
   private FeatureLevel() {}
 
   public static Bytes addTo(Bytes description) {
-    return Bytes.ofText(JsonFormat.text(JsonFormat.object(description.text()).put(FIELD, CURRENT)));
+    return Bytes.ofText(
+        JsonFormat.text(JsonFormat.object(description.text()).put(FIELD, SUPPORTED)));
   }
 
   static int of(Bytes description) {

@@ -20,6 +20,7 @@ import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -76,26 +77,7 @@ public final class RaftAgreement implements Agreement {
   public Future<Long> increment(String name, long ttlMillis) {
     Operation count =
         Operation.countInEntry(Windows.MAP, Windows.key(name), Windows.FIRST, ttlMillis);
-    return call(consensus -> {
-          List<String> earlier = host.earlierReleases();
-          if (!earlier.isEmpty()) {
-            throw needsUpgrade(name, "these members run 0.8.0: " + String.join(", ", earlier));
-          }
-          return ask(consensus, count);
-        })
-        .map(
-            outcome -> {
-              // A leader of 0.8.0 that has just returned responds as to putIfAbsent.
-              if (!outcome.done() || outcome.value() == null) {
-                throw needsUpgrade(name, "the Raft leader runs 0.8.0");
-              }
-              return Windows.count(outcome.value());
-            });
-  }
-
-  private static RuntimeException needsUpgrade(String name, String reason) {
-    return new IllegalStateException(
-        "Cannot increment " + name + " until all members are upgraded: " + reason);
+    return ask(count).map(outcome -> Windows.count(Objects.requireNonNull(outcome.value())));
   }
 
   @Override
@@ -138,11 +120,8 @@ public final class RaftAgreement implements Agreement {
   }
 
   Future<Outcome> ask(Operation operation) {
-    return call(consensus -> ask(consensus, operation));
-  }
-
-  private CompletableFuture<Outcome> ask(Consensus consensus, Operation operation) {
-    return consensus.ask(operation, graceMillis(TIMEOUT_MILLIS) + TIMEOUT_MILLIS);
+    return call(
+        consensus -> consensus.ask(operation, graceMillis(TIMEOUT_MILLIS) + TIMEOUT_MILLIS));
   }
 
   private long graceMillis(long timeoutMillis) {

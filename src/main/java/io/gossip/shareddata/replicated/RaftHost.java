@@ -81,7 +81,6 @@ public final class RaftHost implements Host, RaftRole {
   /** While it is set, Raft neither sends nor receives. See {@link OutdatedNodes}. */
   private @Nullable Problem outdated;
 
-  private List<String> earlierReleases = List.of();
   private String self = "";
 
   public RaftHost(RaftPeer peer, ClusterNodes nodes, Settings settings, MinorityWait wait) {
@@ -217,11 +216,6 @@ public final class RaftHost implements Host, RaftRole {
       throw new IllegalStateException(PeerProblems.line(outdated));
     }
     return consensus();
-  }
-
-  /** Some of the present members that run an earlier release than this node. */
-  List<String> earlierReleases() {
-    return earlierReleases;
   }
 
   /** Starts Raft on first use. Call it on the peer's event loop. */
@@ -371,7 +365,6 @@ public final class RaftHost implements Host, RaftRole {
   private void checkReleases() {
     boolean paused = outdated != null;
     outdated = OutdatedNodes.find(nodes, run(self));
-    earlierReleases = OutdatedNodes.below(FeatureLevel.CURRENT, nodes, run(self));
     if (paused && outdated == null && consensus != null) {
       told.values().forEach(this::learn);
     }

@@ -40,7 +40,7 @@ final class ServiceActivity {
             (member, answer) -> {
               index(keyed, member, answer.getJsonObject("keyed"));
               index(singletons, member, answer.getJsonObject("singletons"));
-              index(jobs, member, answer.getJsonObject("jobs", JsonObject.of())); // not in 0.8.0
+              index(jobs, member, answer.getJsonObject("jobs"));
             });
     keyed.forEach(
         (service, reports) -> {

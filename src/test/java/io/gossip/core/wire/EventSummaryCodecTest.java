@@ -42,13 +42,6 @@ class EventSummaryCodecTest {
   }
 
   @Test
-  void theSendersAreOptional() throws DecodeException {
-    assertEquals(
-        new EventSummary("a", 5, 9, List.of(new Block(2, -1, 0))),
-        codec.read(summary("95 a161 05 09 02ff")));
-  }
-
-  @Test
   void theBlocksOfTheLargestRangeCoverIt() throws DecodeException {
     EventSummary largest =
         EventSummary.of(
@@ -63,6 +56,7 @@ class EventSummaryCodecTest {
   @CsvSource({
     "no block, 93 a161 05 09, MALFORMED",
     "half a block, 94 a161 05 09 02, MALFORMED",
+    "no senders, 95 a161 05 09 02ff, MALFORMED",
     "an empty range, 95 a161 05 05 0000, OUT_OF_RANGE"
   })
   void anInvalidSummaryIsDropped(String fault, String values, DropReason reason) {

@@ -20,7 +20,7 @@ enum EveryBackend {
   POSTGRES,
   MANAGER,
 
-  /** An agreement of the application, which implements only the methods that 0.8.0 has. */
+  /** An agreement of the application, which implements none of the optional methods. */
   OWN,
 
   FAKE;

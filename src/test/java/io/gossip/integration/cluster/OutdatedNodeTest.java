@@ -20,6 +20,7 @@ import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.runtime.ExtendedPeer;
 import io.gossip.node.runtime.NodeListener;
+import io.gossip.shareddata.nodes.FeatureLevel;
 import io.gossip.shareddata.raft.message.ControlMessage;
 import io.gossip.shareddata.raft.message.Fragments;
 import io.vertx.core.json.JsonObject;
@@ -32,15 +33,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** A plain peer stands in for a node of 0.2.0 (level 0), 0.3.0 (level 1) or 0.8.0 (level 2). */
+/** A plain peer stands in for a node whose feature level is too low. */
 @Timeout(120)
 @Slow
 class OutdatedNodeTest {
   private static final Poll POLL = new Poll(Duration.ofSeconds(30), 20);
-  private static final String REFUSAL = "a release before 0.4.0 run: old";
+  private static final String REFUSAL = "an unsupported release run: old";
 
   private final DataMembers members = new DataMembers();
   private final AtomicInteger raftMessages = new AtomicInteger();
@@ -50,16 +49,15 @@ class OutdatedNodeTest {
     members.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {0, 1})
-  void aNodeThatJoinsOneIsNotReadyAndRefusesCallsUntilItHasLeft(int level) throws Exception {
-    GossipVerticle old = startOld(level);
+  @Test
+  void aNodeThatJoinsOneIsNotReadyAndRefusesCallsUntilItHasLeft() throws Exception {
+    GossipVerticle old = startOld();
     Member member = members.start(members.inMemory(1));
 
     awaitFinding(member);
     assertThat(member.stats().getString("notReady")).isNotEmpty();
     assertThatThrownBy(member::increment)
-        .hasMessageContainingAll(REFUSAL, "upgrade all nodes to 0.8.0 first");
+        .hasMessageContainingAll(REFUSAL, "upgrade steps in the changelog");
 
     await(LoopbackPeers.nodeOf(old).leave());
     POLL.untilEqual("the end of the finding", List.of(), () -> findings(member));
@@ -73,7 +71,7 @@ class OutdatedNodeTest {
     assertThat(List.of(a.increment(), b.increment())).containsExactly(1L, 2L);
     Lock lock = within(30, b.data().getLock("l"));
 
-    GossipVerticle old = startOld(1);
+    GossipVerticle old = startOld();
     awaitFinding(a);
     awaitFinding(b);
     lock.release();
@@ -97,29 +95,7 @@ class OutdatedNodeTest {
     within(30, a.data().getLock("l"));
   }
 
-  @Test
-  void onlyTheIncrementThatExpiresWaitsForTheLastMemberOfThePreviousRelease() throws Exception {
-    Member member = members.start(members.inMemory(1));
-    assertThat(within(30, member.gossip().increment("rate", 600_000))).isEqualTo(1);
-
-    GossipVerticle old = startOld(2);
-    POLL.untilEqual(
-        "the refusal",
-        "Cannot increment probe until all members are upgraded: these members run 0.8.0: old",
-        () -> refusal(member));
-    assertThat(member.increment()).isEqualTo(1);
-
-    await(LoopbackPeers.nodeOf(old).leave());
-    POLL.untilEqual("the end of the refusal", "", () -> refusal(member));
-    assertThat(within(30, member.gossip().increment("rate", 600_000))).isEqualTo(2);
-  }
-
-  private static String refusal(Member member) throws TimeoutException {
-    return within(
-        30, member.gossip().increment("probe", 1).map("").otherwise(Throwable::getMessage));
-  }
-
-  private GossipVerticle startOld(int level) throws Exception {
+  private GossipVerticle startOld() throws Exception {
     NodeListener counter =
         new NodeListener() {
           @Override
@@ -135,9 +111,7 @@ class OutdatedNodeTest {
     await(members.vertx().deployVerticle(new ExtendedPeer(old, List.of(counter))));
     JsonObject description = JsonObject.of("run", "1", "host", "127.0.0.1");
     description.put("port", LoopbackPeers.nodeOf(old).actualPort()).put("eventBus", false);
-    if (level > 0) {
-      description.put(VertxNode.FEATURE_LEVEL, level);
-    }
+    description.put(VertxNode.FEATURE_LEVEL, FeatureLevel.SUPPORTED - 1);
     await(
         LoopbackPeers.nodeOf(old)
             .state()

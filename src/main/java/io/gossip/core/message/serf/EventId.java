@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record EventId(long run, long firstTime, long number) {
-  /** Serf agents and 0.8.0 send no ID, and drop that of an event that they keep. */
+  /** Serf agents send no ID, and drop that of an event that they keep. */
   public static final EventId NONE = new EventId(0, 0, 0);
 
   public boolean missing() {

@@ -59,10 +59,7 @@ public final class Capacity {
     return setIf.name().equals(REFUSALS) && setIf.expectedCount() == IMPOSSIBLE_COUNT;
   }
 
-  /**
-   * Whether the outcome is that of a refusal. A replica of 0.8.0 remembers a refused {@code LOCK}
-   * as one that waits. Its caller then finds that it is not in the queue, and asks again.
-   */
+  /** Whether the outcome is that of a refusal. */
   public static boolean refused(Operation operation, Outcome outcome) {
     return switch (operation.kind()) {
       case ADD -> !outcome.done();

@@ -68,7 +68,7 @@ public record NodeReport(
       this.code = code;
     }
 
-    /** What a report without this field means. Releases up to 0.8.0 never write it. */
+    /** What a report without this field means. */
     private static Knowledge impliedBy(Service service) {
       return service == Service.DOWN ? FAILURE : FIRST_HAND;
     }

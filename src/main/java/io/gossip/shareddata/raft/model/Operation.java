@@ -207,15 +207,15 @@ public final class Operation {
   }
 
   /**
-   * Marks a write to a counter or a {@code LOCK} whose caller recognizes a refusal. A node of 0.8.0
-   * ignores the mark, and sets none: it would take a refusal for a result.
+   * Marks a write to a counter or a {@code LOCK}. A leader of 0.9.0 applies {@code maxDataBytes}
+   * only to those that have the mark.
    */
   public Operation refusable() {
     return kind.takesCounterOrLock() ? expecting(REFUSABLE) : this;
   }
 
   public boolean isRefusable() {
-    return kind.stores() || (kind.takesCounterOrLock() && !expected.isEmpty());
+    return kind.stores() || kind.takesCounterOrLock();
   }
 
   // Maps
@@ -235,7 +235,7 @@ public final class Operation {
    * Stores the value if the key has none. Otherwise it adds 1 to the number in the last eight bytes
    * of the stored value, and keeps its expiry. The outcome has the resulting value.
    *
-   * <p>It is a {@code PUT_IF_ABSENT} with a flag, so that a replica of 0.8.0 can read the log.
+   * <p>It is a {@code PUT_IF_ABSENT} with a flag, which is how stored logs have it.
    */
   public static Operation countInEntry(String map, Bytes key, Bytes first, long ttlMillis) {
     return of(Kind.PUT_IF_ABSENT, map, key).with(first).numbers(ttlMillis, 1);

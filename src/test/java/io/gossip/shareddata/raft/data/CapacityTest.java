@@ -60,7 +60,7 @@ class CapacityTest {
   }
 
   private boolean accepts(Operation operation) {
-    Operation request = next("a", operation.refusable());
+    Operation request = next("a", operation);
     return !Capacity.refused(request, serve(request));
   }
 
@@ -81,7 +81,7 @@ class CapacityTest {
     assertThat(bytes).isBetween(LIMIT - 5_000, LIMIT);
     assertThat(new Inventory(state).refusedWrites()).isEqualTo(1);
 
-    Operation late = CREATORS.get(creator).apply(refused).refusable();
+    Operation late = CREATORS.get(creator).apply(refused);
     Outcome again = state.apply(index + 1, late.from(new Caller("a", 1, index, index)));
     assertThat(Capacity.refused(late, again)).as("a late copy of the request").isTrue();
     assertThat(state.bytes()).isEqualTo(bytes);
@@ -164,25 +164,13 @@ class CapacityTest {
   }
 
   @Test
-  void aCallerOfAnEarlierReleaseGetsNoRefusalThatItWouldTakeForAResult() {
-    Stream.of("additions", "locks").forEach(this::fill);
-
-    assertThat(serve(next("old", Operation.add("new", 7)))).isEqualTo(Outcome.of(true, 7));
-    assertThat(serve(next("old", Operation.setIf("set", 0, 7)))).isEqualTo(Outcome.of(true));
-    assertThat(serve(next("old", Operation.of(Kind.LOCK, "new"))).done()).isTrue();
-    assertThat(serve(next("old", put("m", "k", 1))).number()).as("refused").isPositive();
-  }
-
-  /** Such a replica applies a refusal as the counter operation that it is, and may lead later. */
-  @Test
-  void aRefusalThatAnEarlierReleaseRemembersIsNeitherACountNorAGrant() {
+  void theRefusalOfAnAdditionOrALockIsACompareAndSetThatFails() {
     Stream.of("additions", "locks").forEach(this::fill);
     for (Operation request : List.of(Operation.add("new", 1), Operation.of(Kind.LOCK, "new"))) {
-      Operation refusal =
-          Capacity.admit(next("a", request.refusable()), state, limit, new PendingGrowth());
+      Operation refusal = Capacity.admit(next("a", request), state, limit, new PendingGrowth());
       assertThat(refusal.kind()).isEqualTo(Kind.SET_IF);
       assertThat(refusal.expectedCount()).as("no count of refusals matches").isNegative();
     }
-    assertThat(Capacity.refused(Operation.add("new", 1).refusable(), Outcome.of(false))).isTrue();
+    assertThat(Capacity.refused(Operation.add("new", 1), Outcome.of(false))).isTrue();
   }
 }
