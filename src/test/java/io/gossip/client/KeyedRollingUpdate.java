@@ -1,6 +1,7 @@
 package io.gossip.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,7 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Replaces every process of a keyed service under load, with default options and a slow store. Two
  * servers also send, and a front end without shared data only sends. The counters are stored only
  * when they are released, so a request that never ran, a lost save or two overlapping instances
- * leave a wrong count.
+ * leave a wrong count. The servers also offer a {@link SingletonAndJob}.
  */
 final class KeyedRollingUpdate implements AutoCloseable {
   private static final int KEYS = System.getProperty("long") == null ? 1_000 : 3_000;
@@ -56,18 +57,20 @@ final class KeyedRollingUpdate implements AutoCloseable {
     processes.values().forEach(Processes::kill);
   }
 
-  /** Fails if a request does, or if an update is lost. */
+  /** Fails if a request does, if an update is lost, or if the job runs twice for one due time. */
   void run(String oldClassPath) throws Exception {
     for (String role : ROLES) {
       start("old-" + role, oldClassPath);
     }
     await(() -> lines("answered ").stream().distinct().count() > KEYS * 0.6);
+    awaitSingletonAndJob("old-");
     for (String role : ROLES) {
       String name = "new-" + role;
       start(name, ChildJvm.classPath());
       await(() -> role.equals(FRONT_END) || lines("served by ").contains(name));
       stop("old-" + role);
     }
+    awaitSingletonAndJob("new-");
     stop("new-" + FRONT_END);
     // The last server has nobody to pass requests to, so the load ends first.
     List<String> servers = List.of("new-a", "new-b");
@@ -79,6 +82,7 @@ final class KeyedRollingUpdate implements AutoCloseable {
     }
 
     assertNoFailure();
+    assertThat(lines("due ")).as("the due times of the job's runs").doesNotHaveDuplicates();
     Map<String, Integer> missing = new TreeMap<>();
     lines("sent ").forEach(key -> missing.merge(key, 1, Integer::sum));
     for (String key : List.copyOf(missing.keySet())) {
@@ -87,6 +91,11 @@ final class KeyedRollingUpdate implements AutoCloseable {
     missing.values().removeIf(count -> count == 0);
     assertEquals(Map.of(), missing, "updates that the store lacks");
     System.out.println(lines("sent ").size() + " requests");
+  }
+
+  private void awaitSingletonAndJob(String generation) throws Exception {
+    await(() -> !lines("invoiced by " + generation).isEmpty());
+    await(() -> !lines("reported by " + generation).isEmpty());
   }
 
   private void stopSending(String name) throws Exception {
@@ -164,7 +173,8 @@ final class KeyedRollingUpdate implements AutoCloseable {
   /**
    * One process. A request increments a counter. Its handler calls the store, and then sends a
    * second request without waiting for it. The process stops sending when it reads a line. On
-   * SIGTERM, only its handlers still send, and it closes Vert.x at once.
+   * SIGTERM, only its handlers still send, and it closes Vert.x as soon as the singleton has
+   * answered it.
    */
   static final class Counters extends VerticleBase {
     private static volatile boolean sending = true;
@@ -194,14 +204,20 @@ final class KeyedRollingUpdate implements AutoCloseable {
         config.put("sharedData", "memory").put("expectNodes", 1);
       }
       Vertx vertx = Vertx.vertx();
+      Gossip gossip = Gossip.start(vertx, config).await();
+      SingletonAndJob others = new SingletonAndJob(gossip, args[0], Path.of(args[2]));
       Runtime.getRuntime()
           .addShutdownHook(
               new Thread(
                   () -> {
+                    others.stopCalling().await();
                     sending = false;
                     vertx.close().await();
                   }));
-      Member self = Gossip.start(vertx, config).compose(gossip -> gossip.client().self()).await();
+      Member self = gossip.client().self().await();
+      if (!args[0].endsWith(FRONT_END)) {
+        vertx.deployVerticle(others).await();
+      }
       vertx
           .deployVerticle(new Counters(args[0], Path.of(args[2]), Integer.parseInt(args[3])))
           .await();
