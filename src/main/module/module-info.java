@@ -37,10 +37,8 @@ open module io.gossip {
   requires static microraft;
   requires static vertx.service.discovery;
 
-  // The build and the command line
-  requires static info.picocli;
+  // The build
   requires static io.vertx.codegen.api;
-  requires static org.jline.terminal;
 
   exports io.gossip.app;
   exports io.gossip.bus;

@@ -100,7 +100,7 @@ abstract class LayerRules {
           shareddata: TOP replicated postgres nodes calls
           integration.cluster: TOP eventbus
           shareddata.raft: TOP rules client leader engine store message data model
-          web: TOP auth tls BASE metrics api bundle http
+          web: bundle TOP auth tls BASE metrics api http
           """);
 
   private static final Pattern BASE =

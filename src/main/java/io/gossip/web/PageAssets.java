@@ -2,7 +2,6 @@ package io.gossip.web;
 
 import io.gossip.isolation.JsonFormat;
 import io.gossip.isolation.Workers;
-import io.gossip.web.bundle.PageBundle;
 import io.gossip.web.http.Asset;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -27,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class PageAssets {
   private static final String FOLDER = "/io/gossip/web/page/";
   private static final List<String> FILES =
-      List.of(
-          PageBundle.INDEX, PageBundle.SCRIPT, PageBundle.STYLE, PageBundle.ICON, PageBundle.VUE);
+      List.of(Asset.INDEX, Asset.SCRIPT, Asset.STYLE, Asset.ICON, Asset.VUE);
 
   private PageAssets() {}
 
@@ -37,7 +35,7 @@ final class PageAssets {
     for (String file : FILES) {
       Handler<RoutingContext> asset = kept(vertx, () -> Asset.of(file, bytes(FOLDER + file)));
       router.get("/" + file).handler(asset);
-      if (file.equals(PageBundle.INDEX)) {
+      if (file.equals(Asset.INDEX)) {
         router.get("/").handler(asset);
       }
     }

@@ -1,5 +1,6 @@
 package io.gossip.packaging;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -73,6 +74,16 @@ class JarContentsIT {
                   name ->
                       name.endsWith(".class") && !name.matches("(io/gossip|vertxgossip/shaded)/.*"))
               .toList());
+    }
+  }
+
+  @Test
+  void onlyTheRunnableJarHasTheCommandLine() throws IOException {
+    try (JarFile library = new JarFile(library().toFile());
+        JarFile runnable = new JarFile(System.getProperty("gossip.jar"))) {
+      assertThat(names(library)).noneMatch(name -> name.matches("io/gossip/(cli|web/bundle)/.*"));
+      assertThat(names(runnable))
+          .contains("io/gossip/cli/Main.class", "io/gossip/cli/sim/report/echarts.js");
     }
   }
 

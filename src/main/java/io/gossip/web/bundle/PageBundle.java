@@ -12,11 +12,6 @@ import java.util.List;
  * contain a content digest, so browsers can cache them indefinitely.
  */
 public final class PageBundle {
-  public static final String INDEX = "index.html";
-  public static final String SCRIPT = "page.js";
-  public static final String STYLE = "page.css";
-  public static final String ICON = "icon.svg";
-  public static final String VUE = "lib/vue.js";
   private static final List<String> STYLES =
       List.of(
           "lib/pico.css",
@@ -45,20 +40,20 @@ public final class PageBundle {
   }
 
   private void write() throws IOException {
-    String vue = address(VUE);
-    Files.writeString(folder.resolve(ICON), text(ICON));
-    Files.writeString(folder.resolve(SCRIPT), Bundle.of("app.js", "./" + vue, this::text));
+    String vue = address(Asset.VUE);
+    Files.writeString(folder.resolve(Asset.ICON), text(Asset.ICON));
+    Files.writeString(folder.resolve(Asset.SCRIPT), Bundle.of("app.js", "./" + vue, this::text));
     Files.writeString(
-        folder.resolve(STYLE), String.join("\n", STYLES.stream().map(this::text).toList()));
+        folder.resolve(Asset.STYLE), String.join("\n", STYLES.stream().map(this::text).toList()));
     Files.writeString(
-        folder.resolve(INDEX),
-        text(INDEX)
+        folder.resolve(Asset.INDEX),
+        text(Asset.INDEX)
             .replaceAll(" *<link rel=\"stylesheet\"[^>]*>\\n", "")
-            .replace(VUE, vue)
-            .replace("\"app.js\"", '"' + address(SCRIPT) + '"')
+            .replace(Asset.VUE, vue)
+            .replace("\"app.js\"", '"' + address(Asset.SCRIPT) + '"')
             .replace(
                 "</head>",
-                "  <link rel=\"stylesheet\" href=\"" + address(STYLE) + "\">\n  </head>"));
+                "  <link rel=\"stylesheet\" href=\"" + address(Asset.STYLE) + "\">\n  </head>"));
   }
 
   private String address(String file) throws IOException {

@@ -18,6 +18,12 @@ import org.jspecify.annotations.Nullable;
  * kept for good. Sent compressed to who takes that.
  */
 public final class Asset implements Handler<RoutingContext> {
+  public static final String INDEX = "index.html";
+  public static final String SCRIPT = "page.js";
+  public static final String STYLE = "page.css";
+  public static final String ICON = "icon.svg";
+  public static final String VUE = "lib/vue.js";
+
   private static final int NOT_MODIFIED = 304;
   private static final String FOR_GOOD = "public, max-age=31536000, immutable";
   private static final Map<String, String> TYPES =
