@@ -5,13 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gossip.assembly.MemberData;
 import io.gossip.member.internal.Newest;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.Map;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +30,8 @@ final class SessionEntries {
   private static final long SUCCESSOR_WAIT_MILLIS = 1_000;
   private static final long MAX_PAUSE_MILLIS = 500;
 
-  private final Vertx vertx;
   private final MemberData data;
+  private final LongFunction<Future<?>> timer;
 
   /**
    * {@code SessionHandler} deletes the old ID of a regenerated session, and saves the session as
@@ -39,9 +39,9 @@ final class SessionEntries {
    */
   private final Map<String, byte[]> deleted = Collections.synchronizedMap(Newest.added(32));
 
-  SessionEntries(Vertx vertx, MemberData data) {
-    this.vertx = vertx;
+  SessionEntries(MemberData data, LongFunction<Future<?>> timer) {
     this.data = data;
+    this.timer = timer;
   }
 
   private Future<AsyncMap<String, byte[]>> sessions() {
@@ -88,8 +88,8 @@ final class SessionEntries {
   /** Returns whether the condition became true in time. */
   private Future<Boolean> poll(Supplier<Future<Boolean>> condition, long millis, long pause) {
     long nextPause = Math.min(2 * pause, MAX_PAUSE_MILLIS);
-    return vertx
-        .timer(pause)
+    return timer
+        .apply(pause)
         .compose(_ -> condition.get())
         .compose(
             met ->

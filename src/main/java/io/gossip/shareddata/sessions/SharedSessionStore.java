@@ -11,6 +11,7 @@ import io.vertx.ext.web.Session;
 import io.vertx.ext.web.sstore.SessionStore;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,15 +23,16 @@ public final class SharedSessionStore implements SessionStore {
   private final SessionEntries entries;
   private final VertxContextPRNG random;
 
-  private SharedSessionStore(Vertx vertx, MemberData data) {
+  /** The timer completes after the given milliseconds. */
+  SharedSessionStore(MemberData data, LongFunction<Future<?>> timer, VertxContextPRNG random) {
     this.data = data;
-    this.entries = new SessionEntries(vertx, data);
-    this.random = VertxContextPRNG.current(vertx);
+    this.entries = new SessionEntries(data, timer);
+    this.random = random;
   }
 
   /** Returns the interface, so that the JVM can verify a caller without loading vertx-web. */
   public static SessionStore create(Vertx vertx, MemberData data) {
-    return new SharedSessionStore(vertx, data);
+    return new SharedSessionStore(data, vertx::timer, VertxContextPRNG.current(vertx));
   }
 
   @Override
