@@ -151,7 +151,7 @@ final class Database {
     }
   }
 
-  /** Entries never expire: neither the model application nor the library sets a TTL. */
+  /** Entries never expire. Only sessions set a TTL, and no oracle depends on it. */
   private final class Table<K, V> extends EncodedMap<K, V> {
     private final AppProcess process;
     private final Map<Bytes, Bytes> rows;

@@ -24,6 +24,7 @@ final class Journal {
   long lastLostUpdateAt = Long.MIN_VALUE;
 
   final Coverage coverage = new Coverage();
+  final SessionChecks sessions = new SessionChecks();
 
   private final VirtualTime time;
   private final long start;
@@ -45,6 +46,10 @@ final class Journal {
     if (violations.putIfAbsent(rule, evidence) == null) {
       note("VIOLATION of " + rule + ": " + evidence);
     }
+  }
+
+  void threw(Throwable e) {
+    broken(Rule.NO_EXCEPTION, e + " at " + List.of(e.getStackTrace()).stream().limit(5).toList());
   }
 
   /** Describes the violations. */

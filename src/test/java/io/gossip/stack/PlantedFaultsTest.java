@@ -307,6 +307,15 @@ class PlantedFaultsTest {
     assertReports(Scenario.ALL_NODES_BUT_A_NEW_ONE_STOP);
   }
 
+  @Test
+  void aSlowLoginThatUndoesALogout() throws Exception {
+    plant(
+        "shareddata/sessions/SharedSessionStore",
+        "moved ? values : change.forcedInto(Map.of())",
+        "values");
+    assertReports(Rule.LOGOUT_HOLDS, 1, run -> run.setup.clustered());
+  }
+
   /** Moves one line of {@code Shutdown.run} in front of another. */
   private void moveShutdownStep(String moved, String before) throws IOException {
     Path source = sourceOf("assembly/shutdown/Shutdown");

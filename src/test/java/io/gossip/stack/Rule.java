@@ -64,6 +64,31 @@ enum Rule {
    */
   NO_FALSE_FINDING,
 
+  // Sessions. A SessionFault marks those that the present store breaks.
+  /** A session keeps its ID and every answered change, also those of overlapping requests. */
+  SESSION_KEPT,
+  /** The next request sees a new session, a login or a change, on any member. */
+  CHANGE_SEEN,
+  CHANGE_SEEN_AFTER_OVERLAP,
+  CHANGE_SEEN_WITH_WRONG_CLOCKS,
+  /** Of concurrent changes of one key, one is kept, and each that is not kept fails. */
+  NO_SILENT_OVERWRITE,
+  /** After a login, the old ID finds no session. */
+  OLD_ID_INVALID,
+  /** A request that changes the session and ends after a login does not log the user out. */
+  LOGIN_HOLDS,
+  /** No request that is still running brings back a session or its values after a logout. */
+  LOGOUT_HOLDS,
+  /** A response carries the ID only if that is new, because a cache may store the response. */
+  COOKIE_ONLY_FOR_NEW_ID,
+  /** Other data at its limit keeps nobody from logging in. */
+  LOGIN_WITH_FULL_MAPS,
+  REFUSED_LOGIN_KEEPS_SESSION,
+  /** Without faults, every request is answered, and does not wait. */
+  SESSIONS_SERVED,
+  NO_WAIT_AFTER_REFUSAL,
+  NO_WAIT_FOR_MADE_UP_COOKIE,
+
   /** No layer throws. */
   NO_EXCEPTION
 }

@@ -18,17 +18,20 @@ final class StackRun {
   /** Whether the accidents must heal without a command. */
   final boolean selfHealing;
 
+  private final long seed;
   private final Cluster cluster;
   private final LivenessOracle liveness;
   private final Consumer<Accidents> script;
 
   private StackRun(
+      long seed,
       Setup setup,
       Random random,
       Platform platform,
       Random platformRandom,
       boolean selfHealing,
       Consumer<Accidents> script) {
+    this.seed = seed;
     this.setup = setup;
     this.selfHealing = selfHealing;
     this.script = script;
@@ -64,6 +67,7 @@ final class StackRun {
     Random platformRandom = random(~seed);
     boolean selfHealing = seed % 2 == 0;
     return new StackRun(
+        seed,
         draw.apply(random),
         random,
         Platform.draw(platformRandom),
@@ -75,6 +79,7 @@ final class StackRun {
   /** Given accidents, which begin in a settled cluster and must heal by themselves. */
   static StackRun of(long seed, Setup setup, Platform platform, Consumer<Accidents> script) {
     return new StackRun(
+        seed,
         setup,
         random(seed),
         platform,
@@ -107,8 +112,7 @@ final class StackRun {
       judge();
       shutDown();
     } catch (RuntimeException | AssertionError e) {
-      journal.broken(
-          Rule.NO_EXCEPTION, e + " at " + List.of(e.getStackTrace()).stream().limit(5).toList());
+      journal.threw(e);
     }
   }
 
@@ -116,6 +120,9 @@ final class StackRun {
     new HealthOracle(cluster);
     new FalseFindingOracle(cluster);
     new AvailabilityOracle(cluster);
+    if (setup.clustered()) {
+      new Browser(cluster, random(seed + Long.MIN_VALUE), selfHealing).browse();
+    }
     if (!selfHealing && setup.exclusive() && setup.raft()) {
       cluster.carts.oracle.allowDataOutages();
     }

@@ -20,7 +20,7 @@ final class Summary {
 
   /** These rules hold during most faults too, so their excuses must stay rare. */
   private static final Set<Rule> GUARANTEES =
-      Set.of(Rule.WRITE_KEPT, Rule.UPDATE_KEPT, Rule.TOKENS_RISE);
+      Set.of(Rule.WRITE_KEPT, Rule.UPDATE_KEPT, Rule.TOKENS_RISE, Rule.SESSION_KEPT);
 
   private static final double MIN_CHECKED = 0.7;
 
@@ -28,16 +28,19 @@ final class Summary {
   private final Map<Fate, Integer> updates = new EnumMap<>(Fate.class);
 
   private final Map<Coverage.Check, Coverage.Time> times = new TreeMap<>();
+  private final SessionChecks sessions = new SessionChecks();
 
   void add(Journal journal) {
     journal.coverage.times.forEach((check, time) -> times.merge(check, time, Coverage.Time::plus));
     journal.writes.forEach((fate, count) -> writes.merge(fate, count, Integer::sum));
     journal.updates.forEach((fate, count) -> updates.merge(fate, count, Integer::sum));
+    sessions.add(journal.sessions);
   }
 
   void assertFewExcuses() {
     assertTrue(share(writes, Fate::excused) <= MAX_EXCUSED_WRITES, this::toString);
     assertTrue(share(updates, Fate::excused) <= MAX_EXCUSED_UPDATES, this::toString);
+    sessions.assertFewExcuses();
     Set<Rule> unchecked = EnumSet.allOf(Rule.class);
     times.forEach(
         (check, time) -> {
@@ -76,6 +79,7 @@ final class Summary {
     StringBuilder text =
         new StringBuilder(line("writes to maps", writes, MAX_EXCUSED_WRITES))
             .append(line("updates of carts", updates, MAX_EXCUSED_UPDATES))
+            .append(sessions)
             .append(
                 "Share of the simulated time in which each rule was checked without an excuse:");
     times.forEach(

@@ -87,7 +87,8 @@ final class WriteOracle {
    * @return the writes that are served or reported, and whose loss nothing would excuse
    */
   List<Write> judge(List<AppProcess> readers) {
-    List<Write> writes = List.copyOf(cluster.copies.writes);
+    List<Write> writes =
+        cluster.copies.writes.stream().filter(each -> !SessionLayer.wrote(each)).toList();
     Set<String> served = served(readers);
     Set<String> reported = new HashSet<>();
     for (AppProcess process : cluster.setup.raft() ? readers : List.<AppProcess>of()) {

@@ -1,0 +1,169 @@
+package io.gossip.stack;
+
+import io.gossip.assembly.MemberData;
+import io.gossip.shareddata.sessions.SeededSessions;
+import io.gossip.stack.WebRequest.Response;
+import io.gossip.stack.WebRequest.Save;
+import io.gossip.stack.WebRequest.Status;
+import io.vertx.core.Future;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
+import io.vertx.ext.web.Session;
+import io.vertx.ext.web.handler.SessionHandler;
+import io.vertx.ext.web.sstore.SessionStore;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Runs the real session store on the shared data of a process, and calls it as {@link
+ * SessionHandler} does with its default settings.
+ */
+final class SessionLayer {
+  /** The name under which {@link Copies} counts the copies of the store's writes. */
+  private static final String WRITE = "a session";
+
+  private static final Set<String> READS = Set.of("get", "size");
+
+  private final AppProcess process;
+  private final SessionStore store;
+
+  SessionLayer(AppProcess process, Random ids) {
+    this.process = process;
+    this.store = SeededSessions.store(new Data(), process::timer, ids);
+  }
+
+  static boolean wrote(Copies.Write write) {
+    return write.key.equals(WRITE);
+  }
+
+  /** Call it on the event loop of the process. Only the application's own code can fail it. */
+  Future<Response> handle(WebRequest request) {
+    return load(request.cookie)
+        .compose(
+            found -> run(request, found),
+            cause -> Future.succeededFuture(Response.failed(cause.toString())));
+  }
+
+  /** The handler asks twice for a missing session, even if the store's retry timeout is 0. */
+  private Future<Session> load(String cookie) {
+    return cookie == null
+        ? Future.succeededFuture()
+        : store
+            .get(cookie)
+            .compose(found -> found == null ? store.get(cookie) : Future.succeededFuture(found));
+  }
+
+  private Future<Response> run(WebRequest request, Session found) {
+    Session session =
+        found != null ? found : store.createSession(SessionHandler.DEFAULT_SESSION_TIMEOUT);
+    String foundId = found == null ? null : found.id();
+    Map<String, Object> values = new TreeMap<>(session.data());
+    request.running.complete();
+    return request
+        .work
+        .compose(_ -> process.timer(0))
+        .compose(
+            _ -> {
+              if (!process.active()) {
+                return Future.succeededFuture(Response.failed("the server has closed"));
+              }
+              if (request.save == Save.NEVER) {
+                return Future.succeededFuture(new Response(Status.OK, "", foundId, values));
+              }
+              request.handler.accept(session);
+              return respond(request, session, foundId, values);
+            });
+  }
+
+  /** The cookie is set before the save begins, so the response to a failed one has it too. */
+  private Future<Response> respond(
+      WebRequest request, Session session, String foundId, Map<String, Object> values) {
+    String cookie;
+    Future<Void> saved;
+    if (session.isDestroyed()) {
+      cookie = Response.EXPIRED;
+      saved = store.delete(session.id());
+    } else if (session.isRegenerated()) {
+      cookie = session.value();
+      saved = store.delete(session.oldId()).compose(_ -> store.put(session));
+    } else {
+      cookie = foundId == null ? session.value() : null;
+      saved = store.put(session);
+    }
+    request.cookieClockError = process.cluster.clocks.error(process.machine);
+    Future<Void> awaited = request.save == Save.FLUSH ? saved : Future.succeededFuture();
+    return awaited.transform(
+        save -> {
+          String failure = save.failed() ? save.cause().toString() : "";
+          Status status =
+              save.succeeded()
+                  ? Status.OK
+                  : failure.contains(Browser.COUNT) ? Status.CONFLICT : Status.FAILED;
+          return Future.succeededFuture(
+              new Response(status, failure, foundId, values, session.id(), cookie));
+        });
+  }
+
+  /**
+   * The member's maps and wall clock. The other oracles learn of each write, because health counts
+   * it like one of {@link Writers}.
+   */
+  private final class Data implements MemberData {
+    @Override
+    public long now() {
+      return process.node.time();
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public <K, V> Future<AsyncMap<K, V>> map(String name) {
+      return process
+          .node
+          .map(name)
+          .map(
+              map ->
+                  (AsyncMap<K, V>)
+                      Proxy.newProxyInstance(
+                          AsyncMap.class.getClassLoader(),
+                          new Class<?>[] {AsyncMap.class},
+                          (_, method, arguments) ->
+                              noted(method, (Future<?>) method.invoke(map, arguments))));
+    }
+
+    private Future<?> noted(Method method, Future<?> result) {
+      if (READS.contains(method.getName())) {
+        return result;
+      }
+      Cluster cluster = process.cluster;
+      Calls.Call call = cluster.calls.begin(process, Calls.Kind.SHARED_DATA);
+      return result.andThen(
+          write -> {
+            call.ended(write.succeeded() ? null : write.cause().toString());
+            if (write.succeeded()) {
+              cluster.writers.succeeded(process);
+              cluster.copies.acknowledged(WRITE, call);
+            }
+          });
+    }
+
+    @Override
+    public Future<Lock> lock(String name, long timeoutMillis) {
+      throw new AssertionError("Sessions need no lock");
+    }
+
+    @Override
+    public Future<Counter> counter(String name) {
+      throw new AssertionError("Sessions need no counter");
+    }
+
+    @Override
+    public Future<Long> increment(String name, long ttlMillis) {
+      throw new AssertionError("Sessions need no increment");
+    }
+  }
+}
