@@ -31,6 +31,7 @@ final class Majority {
    */
   private final Set<String> departed = new HashSet<>();
 
+  /** None of them is also reachable or abandoned, so each member counts for one side. */
   private final NavigableSet<String> silent = new TreeSet<>();
 
   /** The silent members that have failed, and when; the oldest first. */
@@ -141,6 +142,8 @@ final class Majority {
       silence(name);
       failed.putIfAbsent(name, now);
     }
+    assert !silent.contains(name) || !(reachable.contains(name) || abandoned.contains(name));
+    assert silent.contains(name) || !failed.containsKey(name);
   }
 
   private void silence(String name) {

@@ -68,7 +68,7 @@ public final class MinorityWait {
 
   /**
    * Whether the member list or another member has shown this member to be in the minority during
-   * this wait. Only then are takeovers delayed.
+   * this wait. Only then are takeovers delayed, and never without a deadline.
    */
   private boolean minority;
 
@@ -197,6 +197,7 @@ public final class MinorityWait {
         enter(Standing.JOINED, NEVER);
       }
     }
+    assert !minority || (state != Standing.JOINED && deadline != NEVER);
   }
 
   private boolean silence(long now) {

@@ -23,7 +23,10 @@ final class Admission {
   private final Takeovers takeovers;
   private final Set<Slot> withoutRoom = new LinkedHashSet<>();
 
-  /** The slots that have room, with the roster read that each waits for, if any. */
+  /**
+   * The slots that have room, with the roster read that each waits for, if any. A request waits for
+   * each, and none is also without room or reserved.
+   */
   private final Map<Slot, Long> admitted = new LinkedHashMap<>();
 
   /** The slots whose keys a server that cannot be asked may still run, with its name. */
@@ -92,6 +95,7 @@ final class Admission {
     if (read == null || (workers.settings().exclusive() && !fencing.confirms(now, read))) {
       return false;
     }
+    assert slot.mailbox != null && !withoutRoom.contains(slot) && !reserved.containsKey(slot);
     admitted.remove(slot);
     Status holder = holder(now, slot.key);
     if (holder == null) {

@@ -25,11 +25,14 @@ final class Channel {
   final Route route = new Route();
   private final ArrayDeque<KeyedMessage> queue = new ArrayDeque<>();
   private long queuedBytes;
+
+  /** The batch in flight. Only one acknowledgement counts for it, however often it is sent. */
   private @Nullable List<KeyedMessage> unacknowledged;
+
   private long acknowledgedBatches;
   private long receivedBatches;
 
-  // The IDs of the last requests that have arrived, and that have been put into a batch
+  // The IDs of the last requests that have arrived, and that have been put into a batch. They rise.
   private long lastDelivered;
   private long lastBatched;
 
@@ -59,6 +62,7 @@ final class Channel {
     KeyedMessage message = queue.remove();
     queuedBytes -= message.size();
     if (message instanceof Request request) {
+      assert request.id() > lastBatched;
       lastBatched = request.id();
     }
     return message;
@@ -128,6 +132,7 @@ final class Channel {
   }
 
   void acknowledged() {
+    assert unacknowledged != null;
     unacknowledged = null;
     acknowledgedBatches++;
     lastDelivered = lastBatched;
@@ -136,6 +141,7 @@ final class Channel {
 
   /** Ends an attempt to send the current batch that certainly had no effect. */
   void undelivered() {
+    assert exposures > 0;
     exposures--;
   }
 

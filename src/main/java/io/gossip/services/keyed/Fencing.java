@@ -62,7 +62,10 @@ final class Fencing {
   private final List<Lease> leases = new ArrayList<>();
   private Roster roster = Roster.EMPTY;
   private Ranking ranking = new Ranking(List.of());
+
+  /** One call runs at a time, so {@link #lastStart} belongs to the roster that arrives. */
   private boolean inFlight;
+
   private boolean failing;
   private long startedCalls;
   private long confirmedCall;
@@ -72,6 +75,8 @@ final class Fencing {
   private long outdatedSince = NEVER;
   private long appliedSince = NEVER;
   private long applyFrom = Long.MIN_VALUE;
+
+  /** No further instance gets this token: while the roster has it, that is outdated. */
   private long spentToken = -1;
 
   /** The highest token that this server has had from a roster of other shared data; 0 if none. */
@@ -135,6 +140,7 @@ final class Fencing {
 
   /** Whether that read, or a later one, permits loading the keys that have no {@link #holder}. */
   boolean confirms(long now, long call) {
+    assert roster.token() != spentToken || outdatedSince != NEVER;
     return call <= confirmedCall && leased(now) && outdatedSince == NEVER && unprovenSince == NEVER;
   }
 
@@ -280,6 +286,7 @@ final class Fencing {
    * matter: only it adds itself, so if it is still listed, nobody has bypassed its handover.
    */
   boolean received(long now, Roster read) {
+    assert inFlight;
     boolean interrupted = !leased(now);
     inFlight = false;
     failing = false;

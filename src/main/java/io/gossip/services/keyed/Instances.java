@@ -41,6 +41,7 @@ final class Instances {
   /** The claimed keys that a removed server may still run. The claimant may not know of it. */
   private final Set<String> withheld = new LinkedHashSet<>();
 
+  /** The instances that are {@link Slot#evicted}. While there is one, no server is cleared. */
   private int evicted;
 
   /** The instances that are retired or in their release. */
@@ -432,6 +433,8 @@ final class Instances {
    * @param resumed the end of this process's last pause, during which no call could complete
    */
   void tick(long now, long resumed) {
+    assert 0 <= evicted && evicted <= workers.instances();
+    assert 0 <= ending && ending <= workers.instances();
     tasks.creditProgress();
     tasks.running().forEach(task -> expire(now, task, resumed));
     retireIdle(now);

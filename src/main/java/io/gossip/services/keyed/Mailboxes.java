@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The requests that wait on a server, with their common limit and their deadlines. */
 final class Mailboxes {
+  /** The slots with a mailbox, which is never empty. The totals count only their requests. */
   private final Set<Slot> occupied = new LinkedHashSet<>();
+
   private int count;
   private long bytes;
   private long nextDeadline = Long.MAX_VALUE;
@@ -87,6 +89,7 @@ final class Mailboxes {
    * @param emptied receives each slot for which no request waits any more
    */
   void expire(long now, Function<Slot, Result> failure, Consumer<Slot> emptied) {
+    assert occupied.isEmpty() ? count == 0 && bytes == 0 : count >= occupied.size();
     if (now < nextDeadline) {
       return;
     }

@@ -53,6 +53,7 @@ final class Router {
     /** The ID of the attempt that is at a server; 0 if there is none. */
     long attempt;
 
+    /** A call ends once, and then counts towards no limit. */
     boolean ended;
 
     /** The deadline that a server has been given, which must not move afterwards. */
@@ -102,7 +103,10 @@ final class Router {
   private final Peers peers;
   private final MinorityWait wait;
   private final Counts counts;
+
+  /** Every pending call is in one of these. Otherwise, it would never time out. */
   private final Map<String, Flow> flows = new HashMap<>();
+
   private final Map<Long, Call> attempts = new HashMap<>();
 
   /** The flows with requests that can be sent only after a change or a pause. */
@@ -363,6 +367,7 @@ final class Router {
       }
     }
     if (flow.attempts == 0) {
+      assert flow.pending == 0 && flow.pendingBytes == 0;
       flows.remove(flow.key, flow);
     }
   }
@@ -421,6 +426,7 @@ final class Router {
   }
 
   private void end(Call call, Result result) {
+    assert !call.ended;
     withdraw(call);
     call.ended = true;
     pending--;

@@ -15,7 +15,9 @@ final class Slot {
   /** Numbers the instances, so that one that has ended cannot affect its successor. */
   int instance;
 
+  /** An instance runs one task at a time, and does not end during one. */
   @Nullable Task task;
+
   Ending ending = Ending.IDLE;
 
   /** Whether a request waits for the release. */
@@ -78,6 +80,7 @@ final class Slot {
 
   /** Forgets the instance. */
   void clear() {
+    assert task == null && running == null;
     unlink();
     instance++;
     enter(Stage.WAITING);

@@ -34,6 +34,7 @@ final class Tasks {
 
   /** Begins the task of a slot's stage. It may not start after the deadline. */
   Task begin(long now, Slot slot, long deadline, @Nullable Pace pace) {
+    assert slot.task == null;
     begun++;
     long limit = now + Math.max(MAX_QUEUE_MILLIS, workers.settings().timeoutMillis());
     Task task = new Task(slot, begun, session + begun * ID_STEP, now, Math.min(deadline, limit));
