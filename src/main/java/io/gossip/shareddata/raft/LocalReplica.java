@@ -48,6 +48,7 @@ final class LocalReplica implements CallerContext {
   /** Whether an earlier process has used this node's ID. */
   private boolean restarted;
 
+  /** It ends before the next one starts, because both would write to the disk. */
   private @Nullable Replica replica;
 
   /** The data of a former replica, kept until the group no longer depends on a single copy. */
@@ -141,6 +142,7 @@ final class LocalReplica implements CallerContext {
   }
 
   private void run(Replica.Start start) {
+    assert replica == null;
     leaderTasks.reset();
     replica =
         new Replica(

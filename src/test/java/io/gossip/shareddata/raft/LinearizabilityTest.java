@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.FailedAsserts;
 import io.gossip.LongSimulation;
 import io.gossip.Seeds;
 import io.gossip.shareddata.raft.FaultyRun.Mode;
@@ -59,10 +60,12 @@ class LinearizabilityTest {
         seeds(30)
             .mapToObj(
                 seed -> {
-                  FaultyRun run = new FaultyRun(seed, false, mode);
-                  String problem = run.problem();
-                  operations[0] += run.operations();
-                  return problem.isEmpty() ? "" : "seed " + seed + ": " + problem;
+                  try (var _ = FailedAsserts.watch("seed " + seed)) {
+                    FaultyRun run = new FaultyRun(seed, false, mode);
+                    String problem = run.problem();
+                    operations[0] += run.operations();
+                    return problem.isEmpty() ? "" : "seed " + seed + ": " + problem;
+                  }
                 })
             .filter(problem -> !problem.isEmpty())
             .toList();

@@ -66,7 +66,7 @@ public final class LockClient {
   /** The locks that this node waits for, in the order of their next polls. */
   private final Set<LocalQueue> pollOrder = new LinkedHashSet<>();
 
-  /** By the number of their {@code LOCK} request. */
+  /** By the number of their {@code LOCK} request. None of these numbers is also {@link #held}. */
   private final Map<Long, Waiter> requested = new HashMap<>();
 
   private final Set<Long> held = new HashSet<>();
@@ -154,6 +154,7 @@ public final class LockClient {
 
   /** Asks for a place in the replicated queue. */
   private CompletableFuture<?> request(Waiter waiter) {
+    assert waiter.number == 0 : "a second request beside " + waiter.number;
     long number = requests.next();
     waiter.number = number;
     waiter.life = requests.life();
@@ -211,6 +212,7 @@ public final class LockClient {
       return false;
     }
     Held lock = new Held(waiter.queue.name, waiter.life, waiter.number, fence);
+    assert !held.contains(lock.number()) && requested.containsKey(lock.number()) : lock;
     held.add(lock.number());
     remove(waiter);
     if (!waiter.result.complete(lock)) {
@@ -405,7 +407,7 @@ public final class LockClient {
     final long timeout;
     final CompletableFuture<Held> result = new CompletableFuture<>();
 
-    /** The number of its {@code LOCK} request; 0 while that is not sent. */
+    /** The number of its {@code LOCK} request, of which it has one at most; 0 without one. */
     long number;
 
     /** The life of this node in which it asked for its place, or last found it. */

@@ -98,8 +98,8 @@ public final class Requests {
     final Set<Call> queue = new LinkedHashSet<>();
     final Set<Call> window = new LinkedHashSet<>();
     int reserved;
-    long bytes;
-    long windowBytes;
+    long bytes; // 0 without calls and reservations
+    long windowBytes; // 0 if the window is empty
     long answeredAt = Long.MIN_VALUE;
 
     /** Kept per lane, or the small lock calls would hide writes that a blocked TCP port stops. */
@@ -130,7 +130,7 @@ public final class Requests {
 
   private final String self;
   private final Limits limits;
-  private final Map<Long, Call> open = new LinkedHashMap<>();
+  private final Map<Long, Call> open = new LinkedHashMap<>(); // Each is in one queue or window.
   private final Lane data = new Lane();
 
   /** Separate, so that a burst of writes cannot make a lock holder miss its confirmation. */
@@ -395,6 +395,9 @@ public final class Requests {
     if (lane.window.remove(call)) {
       lane.windowBytes -= call.operation.size();
     }
+    assert open.size() == data.size() + locks.size();
+    assert (lane.bytes == 0) == (lane.size() + lane.reserved == 0) : lane.bytes;
+    assert (lane.windowBytes == 0) == lane.window.isEmpty() : lane.windowBytes;
   }
 
   /** Fails the calls that have timed out. */

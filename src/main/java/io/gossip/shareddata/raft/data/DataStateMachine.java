@@ -85,7 +85,7 @@ public final class DataStateMachine {
   private final LockTable locks;
   private final Map<String, Asked> callers = new LinkedHashMap<>();
   private final Map<String, Gone> gone = Newest.added(MOST_GONE);
-  private long answerBytes;
+  private long answerBytes; // The sum over the answers of all callers
   private long now;
 
   /**
@@ -424,6 +424,7 @@ public final class DataStateMachine {
 
   /** Produces a snapshot of the whole state, in chunks of a limited size. */
   public void save(Consumer<List<Operation>> part) {
+    assert answerBytes == callers.values().stream().mapToLong(each -> each.answers.bytes()).sum();
     Parts parts = new Parts(part);
     parts.add(
         new Header(now, fenceBase, clockSkew, history().write(new ByteWriter()).done(), groupSize));

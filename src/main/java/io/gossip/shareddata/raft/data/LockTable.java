@@ -44,7 +44,10 @@ final class LockTable {
 
   private Consumer<Waiting> granted;
 
-  /** Sorted, so that a part of the locks can be listed without visiting the others. */
+  /**
+   * Only the first request of a queue has a token, which is lower than that of any later log entry.
+   * Sorted, so that a part of the locks can be listed without visiting the others.
+   */
   private final NavigableMap<String, Map<RequestId, Waiting>> queues = new TreeMap<>();
 
   /** How many locks each node holds. */
@@ -96,6 +99,7 @@ final class LockTable {
 
   /** Appends a request to the queue of its lock. */
   void add(Waiting request) {
+    assert request.fence() > 0 != queues.containsKey(request.lock()) : request;
     queues
         .computeIfAbsent(request.lock(), first -> new LinkedHashMap<>(2))
         .put(RequestId.of(request.owner()), request);
@@ -144,6 +148,7 @@ final class LockTable {
     if (operation.kind() == Kind.GIVE_UP && holds) {
       return Outcome.of(true, holder.fence());
     }
+    assert !holds || holder.fence() < token : holder + " is released at " + token;
     account(queue.remove(request), -1);
     grantNext(operation.name(), queue, token, now);
     return Outcome.of(holds);

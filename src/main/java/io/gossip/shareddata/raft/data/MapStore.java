@@ -65,7 +65,7 @@ final class MapStore {
   private static final class NamedMap {
     final String name;
     final NavigableMap<Bytes, Entry> entries = new TreeMap<>(MapStore::compare);
-    long bytes;
+    long bytes; // Returns to 0 when the map is removed.
 
     NamedMap(String name) {
       this.name = name;
@@ -73,11 +73,14 @@ final class MapStore {
   }
 
   private final Map<String, NamedMap> maps = new TreeMap<>();
+
+  /** Exactly the entries that have a TTL. */
   private final NavigableSet<Entry> expiring =
       new TreeSet<>(
           Comparator.comparingLong(Entry::expiresAt)
               .thenComparing(Entry::map)
               .thenComparing(Entry::key, MapStore::compare));
+
   private long bytes;
   private long entries;
 
@@ -179,7 +182,8 @@ final class MapStore {
       account(map, -size(entry));
       entries--;
       if (entry.expiresAt != Long.MAX_VALUE) {
-        expiring.remove(entry);
+        boolean listed = expiring.remove(entry);
+        assert listed : "an entry of " + map.name + " would never have expired";
       }
     }
   }
@@ -194,6 +198,7 @@ final class MapStore {
     if (map != null) {
       map.entries.values().forEach(entry -> removed(map, entry));
       account(map, -size(name));
+      assert map.bytes == 0 : map.bytes;
     }
   }
 

@@ -49,7 +49,7 @@ public final class PendingGrowth {
         && !newCounters.contains(write.name());
   }
 
-  long bytes() {
+  public long bytes() {
     return mapBytes + counterBytes + lockBytes;
   }
 

@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  * been acknowledged, so they count when the data is compared or outlives its replica.
  */
 final class LogTail {
+  /** Their indexes are consecutive. */
   private final Deque<LogEntry> entries = new ArrayDeque<>();
+
   private @Nullable SnapshotChunk latestChunk;
   private CommittedEntry committed = CommittedEntry.NONE;
   private LongConsumer appending = index -> {};
@@ -101,6 +103,7 @@ final class LogTail {
       appending.accept(added.get(0).getIndex());
       // An installed snapshot may have replaced the log without a truncation.
       truncate(added.get(0).getIndex());
+      assert entries.isEmpty() || lastIndex() + 1 == added.get(0).getIndex() : lastIndex();
       entries.addAll(added);
     }
   }

@@ -68,7 +68,7 @@ final class ReplicaData implements StateMachine {
   private boolean started;
   private boolean ended;
   private long committedIndex;
-  private long appliedIndex;
+  private long appliedIndex; // Rises with each entry, and never passes committedIndex.
   private long appliedTimeRequest;
   private long snapshotAt;
 
@@ -355,6 +355,7 @@ final class ReplicaData implements StateMachine {
   }
 
   private Object apply(long index, RetainedLog.Payload payload) {
+    assert appliedIndex < index && index <= committedIndex : index + " after " + appliedIndex;
     Operation change = payload.operation();
     termStart = payload.equals(termStart) ? null : termStart;
     applied(index);

@@ -28,7 +28,10 @@ final class Writes {
   private final Limits limits;
   private final RetainedLog log;
   private final WriteBatches batches;
+
+  /** Without a pending write, {@link #growth} and {@link #pendingBytes} are 0. */
   private final Map<Object, CompletableFuture<Outcome>> pending = new HashMap<>();
+
   private final PendingGrowth growth = new PendingGrowth();
   private long pendingBytes;
 
@@ -82,6 +85,7 @@ final class Writes {
                   pending.remove(identity);
                   pendingBytes -= bytes;
                   uncount.run();
+                  assert !pending.isEmpty() || (pendingBytes == 0 && growth.bytes() == 0);
                   if (problem == null) {
                     written.complete(done);
                   } else {

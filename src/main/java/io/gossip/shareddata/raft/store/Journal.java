@@ -41,7 +41,7 @@ final class Journal implements Executor {
   private final Deque<Output> held = new ArrayDeque<>();
   private @Nullable Disk disk;
   private Runnable afterBackground = () -> {};
-  private long written;
+  private long written; // Between transactions, exactly the queued units are not written.
   private long added;
   private long required;
   private boolean writing;
@@ -119,6 +119,7 @@ final class Journal implements Executor {
     if (target == null || writing || (written >= required && background.isEmpty())) {
       return;
     }
+    assert written + queue.size() == added : written + " of " + added;
     writing = true;
     List<Change> changes = new ArrayList<>();
     int queued = queue.size();
