@@ -124,7 +124,7 @@ final class AppProcess implements Scheduler, Shutdown.Services {
   private void startApplication() {
     keyed = new KeyedLayer(this);
     if (machine.server) {
-      cluster.jobs.offer(this);
+      cluster.singletons.offer(this);
     }
     if (node != null) {
       cluster.writers.start(this);

@@ -21,7 +21,7 @@ final class BusConsumer implements Shutdown.Consumers {
   BusConsumer(AppProcess process, long drainMillis) {
     this.process = process;
     Random noise = process.cluster.noise;
-    int draw = process.cluster.jobs.slowHandlers ? 9 : noise.nextInt(10);
+    int draw = process.cluster.singletons.slowHandlers ? 9 : noise.nextInt(10);
     if (draw < 4) {
       drained.complete();
     } else {

@@ -42,7 +42,7 @@ final class Cluster {
   final Copies copies;
   final Writers writers;
   final Carts carts;
-  final Jobs jobs;
+  final Singletons singletons;
   final List<Machine> machines = new ArrayList<>();
 
   /** The names of the running peers that have no application. */
@@ -94,7 +94,7 @@ final class Cluster {
     copies = new Copies(this);
     writers = new Writers(this);
     carts = new Carts(this);
-    jobs = new Jobs(this);
+    singletons = new Singletons(this);
     journal.coverage.add(Rule.STOP_ENDS, process -> stopMayHang());
     journal.coverage.addWithoutExcuse(Rule.NO_EXCEPTION);
     every(1_000, () -> running().forEach(journal.coverage::countSecond));

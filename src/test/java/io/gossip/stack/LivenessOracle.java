@@ -99,7 +99,7 @@ final class LivenessOracle {
   /** With consensus, the one instance may run on a member that is cut off but reaches the data. */
   private void checkSingleton(List<AppProcess> majority) {
     List<AppProcess> running =
-        cluster.jobs.running().stream()
+        cluster.singletons.running().stream()
             .filter(each -> cluster.setup.clustered() || majority.contains(each))
             .toList();
     if (running.size() != 1) {

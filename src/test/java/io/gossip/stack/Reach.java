@@ -205,7 +205,8 @@ final class Reach {
   }
 
   private void checkIdle(AppProcess process) {
-    boolean plainSingleton = !cluster.setup.clustered() && cluster.jobs.running().contains(process);
+    boolean plainSingleton =
+        !cluster.setup.clustered() && cluster.singletons.running().contains(process);
     if (plainSingleton || (process.machine.server && process.ready())) {
       cluster.journal.broken(Rule.MINORITY_WAITS, process + " works although its seeds are silent");
     }

@@ -281,7 +281,7 @@ enum Scenario {
       Setup.of(Backend.MEMORY, 5),
       (accidents, cluster) -> {
         for (int outage = 0; outage < 2; outage++) {
-          Machine host = cluster.jobs.running().get(0).machine;
+          Machine host = cluster.singletons.running().get(0).machine;
           accidents.stopStore(2_000);
           accidents.restart(host, true, 0, same -> {});
           cluster.time.run(20_000);
@@ -370,7 +370,7 @@ enum Scenario {
       Setup.of(Backend.NONE, 5),
       (accidents, cluster) -> {
         for (long millis : List.of(15_000L, 25_000L, 45_000L)) {
-          accidents.cut(List.of(cluster.jobs.running().get(0).machine), millis);
+          accidents.cut(List.of(cluster.singletons.running().get(0).machine), millis);
           cluster.time.run(millis + 20_000);
         }
       }),
@@ -378,12 +378,12 @@ enum Scenario {
       Rule.ONE_INSTANCE,
       Setup.of(Backend.NONE, 5),
       (accidents, cluster) -> {
-        accidents.cut(List.of(cluster.jobs.running().get(0).machine), 25_000);
+        accidents.cut(List.of(cluster.singletons.running().get(0).machine), 25_000);
         cluster.time.run(24_900);
-        Machine successor = cluster.jobs.running().get(1).machine;
-        cluster.jobs.slowHandlers = true;
+        Machine successor = cluster.singletons.running().get(1).machine;
+        cluster.singletons.slowHandlers = true;
         cluster.close(successor);
-        cluster.jobs.slowHandlers = false;
+        cluster.singletons.slowHandlers = false;
         cluster.start(successor);
       }),
   FAILED_SERVER_STILL_REACHES_THE_QUORUM(

@@ -62,9 +62,9 @@ class SingletonOverlapTest {
     AtomicLong twice = new AtomicLong();
     cluster.every(
         SAMPLE_MILLIS,
-        () -> twice.addAndGet(cluster.jobs.running().size() > 1 ? SAMPLE_MILLIS : 0));
+        () -> twice.addAndGet(cluster.singletons.running().size() > 1 ? SAMPLE_MILLIS : 0));
     Accidents accidents = new Accidents(cluster);
-    Machine host = cluster.jobs.running().get(0).machine;
+    Machine host = cluster.singletons.running().get(0).machine;
     Machine another = cluster.machines.get((cluster.machines.indexOf(host) + 1) % 5);
     switch (event) {
       case CUT -> accidents.cut(List.of(host), 25_000);

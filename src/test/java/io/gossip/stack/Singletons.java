@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** The application's singleton, which reads its store when it starts, and the checks of it. */
-final class Jobs {
+final class Singletons {
   private static final long STOP_MILLIS = 20;
   private static final long CHECK_MILLIS = 250;
 
@@ -27,7 +27,7 @@ final class Jobs {
   private record Token(long value, Groups.Source source) {}
 
   private final Cluster cluster;
-  private final List<Job> instances = new ArrayList<>();
+  private final List<Instance> instances = new ArrayList<>();
   private final List<Token> tokens = new ArrayList<>();
 
   /** Since when the members of two instances have been connected and have listed each other. */
@@ -36,7 +36,7 @@ final class Jobs {
   /** Whether every stop finds a slow request in progress, instead of one in ten. */
   boolean slowHandlers;
 
-  Jobs(Cluster cluster) {
+  Singletons(Cluster cluster) {
     this.cluster = cluster;
     cluster.every(CHECK_MILLIS, this::checkOverlap);
     Coverage coverage = cluster.journal.coverage;
@@ -60,7 +60,7 @@ final class Jobs {
             SingletonOptions.DEFAULT_RETRY_MILLIS,
             SingletonOptions.DEFAULT_TAKEOVER_DELAY_MILLIS);
     for (int i = 0; i < AppProcess.VERTICLE_INSTANCES; i++) {
-      process.services.offerSingleton("job", terms, new Job(process), process.log());
+      process.services.offerSingleton("job", terms, new Instance(process), process.log());
     }
   }
 
@@ -68,7 +68,7 @@ final class Jobs {
    * The processes with an instance that has started, and whose {@code stop} has not been called.
    */
   List<AppProcess> running() {
-    return instances.stream().map(job -> job.process).filter(AppProcess::up).toList();
+    return instances.stream().map(instance -> instance.process).filter(AppProcess::up).toList();
   }
 
   private void starting(AppProcess process, Grant grant) {
@@ -138,7 +138,7 @@ final class Jobs {
             || cluster.reach.disturbed(other, MERGE_MILLIS);
   }
 
-  final class Job implements Offer.Service {
+  final class Instance implements Offer.Service {
     private final AppProcess process;
     private Consumer<Optional<Throwable>> ended;
     private boolean stopping;
@@ -147,7 +147,7 @@ final class Jobs {
     /** Null until the instance is told to stop. */
     private BusConsumer consumer;
 
-    Job(AppProcess process) {
+    Instance(AppProcess process) {
       this.process = process;
     }
 
