@@ -12,8 +12,10 @@ import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.gossip.monitoring.Monitoring;
 import io.gossip.monitoring.Monitoring.Scope;
+import io.gossip.monitoring.health.Finding;
 import io.gossip.monitoring.health.Health;
 import io.gossip.monitoring.health.Observation;
+import io.gossip.monitoring.health.Severity;
 import io.gossip.node.runtime.NodeListener;
 import io.gossip.node.stats.MemberReport;
 import io.gossip.node.stats.PeerStats;
@@ -26,6 +28,7 @@ import io.gossip.sim.SimPeer;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -49,6 +52,8 @@ final class AppProcess implements Scheduler, Shutdown.Services {
 
   /** The conflicts and discards that its member has published. */
   final List<SharedDataEvent> dataEvents = new ArrayList<>();
+
+  final List<EchoService> echoes = new ArrayList<>();
 
   /** Null without shared data. */
   final ClusterLayer node;
@@ -125,6 +130,13 @@ final class AppProcess implements Scheduler, Shutdown.Services {
     keyed = new KeyedLayer(this);
     if (machine.server) {
       cluster.singletons.offer(this);
+      cluster.furtherSingletons.forEach(each -> each.offer(this));
+      if (node != null) {
+        cluster.jobs.offer(this);
+      }
+    }
+    for (int i = 1; i < cluster.scale; i++) {
+      echoes.add(new EchoService(this, "echo-" + i));
     }
     if (node != null) {
       cluster.writers.start(this);
@@ -320,8 +332,40 @@ final class AppProcess implements Scheduler, Shutdown.Services {
     return report.stats(PeerStats.addGauges(ofPeer, gossip.peer()), List.of());
   }
 
-  /** The result of {@code /api/v1/health}, without the warnings about recent events. */
+  /** Leaves out the findings of jobs, so that a failed run cannot hide a missing finding. */
   Future<Health> health() {
+    return wholeHealth()
+        .map(
+            whole -> {
+              List<Finding> others =
+                  whole.findings().stream()
+                      .filter(each -> !each.code().startsWith("job-"))
+                      .toList();
+              if (others.size() == whole.findings().size()) {
+                return whole;
+              }
+              Severity status =
+                  others.stream()
+                      .map(Finding::severity)
+                      .max(Comparator.naturalOrder())
+                      .orElse(Severity.OK);
+              return new Health(status, whole.headline(), whole.alive(), whole.expected(), others);
+            });
+  }
+
+  /** The codes of the findings about a job. */
+  Future<List<String>> jobFindings(String job) {
+    return wholeHealth()
+        .map(
+            whole ->
+                whole.findings().stream()
+                    .filter(each -> each.line().contains("The job " + job + " "))
+                    .map(Finding::code)
+                    .toList());
+  }
+
+  /** The result of {@code /api/v1/health}, without the warnings about recent events. */
+  private Future<Health> wholeHealth() {
     return stats()
         .map(
             all ->

@@ -43,6 +43,16 @@ final class Cluster {
   final Writers writers;
   final Carts carts;
   final Singletons singletons;
+
+  /** The singletons beside the one that uses the store and the carts. */
+  final List<Singletons> furtherSingletons = new ArrayList<>();
+
+  /** Null without shared data. */
+  final ScheduledJobs jobs;
+
+  /** The number of services of each kind, as a multiple of the usual one. */
+  final int scale;
+
   final List<Machine> machines = new ArrayList<>();
 
   /** The names of the running peers that have no application. */
@@ -70,6 +80,11 @@ final class Cluster {
   private int added;
 
   Cluster(Setup setup, Platform platform, Random random) {
+    this(setup, platform, random, 1);
+  }
+
+  Cluster(Setup setup, Platform platform, Random random, int scale) {
+    this.scale = scale;
     this.platform = platform;
     this.setup = setup;
     this.random = random;
@@ -94,7 +109,11 @@ final class Cluster {
     copies = new Copies(this);
     writers = new Writers(this);
     carts = new Carts(this);
-    singletons = new Singletons(this);
+    singletons = new Singletons(this, "job", true);
+    for (int i = 1; i < scale; i++) {
+      furtherSingletons.add(new Singletons(this, "job-" + i, false));
+    }
+    jobs = setup.clustered() ? new ScheduledJobs(this, new Random(noise.nextLong())) : null;
     journal.coverage.add(Rule.STOP_ENDS, process -> stopMayHang());
     journal.coverage.addWithoutExcuse(Rule.NO_EXCEPTION);
     every(1_000, () -> running().forEach(journal.coverage::countSecond));

@@ -54,6 +54,7 @@ final class LivenessOracle {
     List<AppProcess> majority = majority();
     long from = cluster.time.now();
     observed = majority;
+    majority.forEach(process -> process.echoes.forEach(EchoService::check));
     cluster.time.run(OBSERVED_MILLIS);
     observed = List.of();
     long to = cluster.time.now();
@@ -68,8 +69,12 @@ final class LivenessOracle {
             call.toString());
       }
     }
-    checkSingleton(majority);
+    checkSingleton(cluster.singletons, majority);
+    cluster.furtherSingletons.forEach(each -> checkSingleton(each, majority));
     boolean dataServed = !journal.violations.containsKey(Rule.DATA_SERVED);
+    if (dataServed && cluster.jobs != null) {
+      cluster.jobs.oracles.forEach(JobOracle::requireRecentRun);
+    }
     for (AppProcess process : majority) {
       checkMembers(process, majority);
       // Without shared data, these would only repeat its violation.
@@ -97,9 +102,9 @@ final class LivenessOracle {
   }
 
   /** With consensus, the one instance may run on a member that is cut off but reaches the data. */
-  private void checkSingleton(List<AppProcess> majority) {
+  private void checkSingleton(Singletons singleton, List<AppProcess> majority) {
     List<AppProcess> running =
-        cluster.singletons.running().stream()
+        singleton.running().stream()
             .filter(each -> cluster.setup.clustered() || majority.contains(each))
             .toList();
     if (running.size() != 1) {

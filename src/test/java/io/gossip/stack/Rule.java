@@ -18,12 +18,19 @@ enum Rule {
   TOKENS_RISE,
   /** A counter never returns a value twice, unless its data was lost or replaced. */
   COUNTS_UNIQUE,
-  /** An exclusive key or singleton works on one member; any other does so without faults. */
+  /** An exclusive key, singleton or job works on one member; any other does so without faults. */
   ONE_INSTANCE,
   /** A minority that is cut off for up to 30 s takes over no key and no singleton. */
   MINORITY_WAITS,
 
+  /** A job's due time runs again only if the end of its run may not have been recorded. */
+  JOB_RUNS_ONCE,
+  /** A run that its process could not finish is repeated. */
+  JOB_REPEATED,
+
   // Liveness
+  /** A job is never early, and keeps running while shared data works. */
+  JOB_ON_TIME,
   /**
    * Without faults, no keyed request fails, also while processes start and stop in order. Even the
    * last server keeps its keys for the event bus requests that it is answering.
@@ -57,6 +64,8 @@ enum Rule {
   HEALTH_SHOWS_OUTAGE,
   /** Health is not ok while a member's keyed requests or singleton starts keep failing. */
   HEALTH_SHOWS_SERVICES,
+  /** Health reports a job for as long as its last run has failed. */
+  HEALTH_SHOWS_JOBS,
   /** After the accidents, health reports only the faults that are still in place. */
   HEALTH_CLEARS,
   /**

@@ -27,6 +27,8 @@ final class Singletons {
   private record Token(long value, Groups.Source source) {}
 
   private final Cluster cluster;
+  private final String name;
+  private final boolean usesStore;
   private final List<Instance> instances = new ArrayList<>();
   private final List<Token> tokens = new ArrayList<>();
 
@@ -36,7 +38,9 @@ final class Singletons {
   /** Whether every stop finds a slow request in progress, instead of one in ten. */
   boolean slowHandlers;
 
-  Singletons(Cluster cluster) {
+  Singletons(Cluster cluster, String name, boolean usesStore) {
+    this.name = name;
+    this.usesStore = usesStore;
     this.cluster = cluster;
     cluster.every(CHECK_MILLIS, this::checkOverlap);
     Coverage coverage = cluster.journal.coverage;
@@ -60,7 +64,7 @@ final class Singletons {
             SingletonOptions.DEFAULT_RETRY_MILLIS,
             SingletonOptions.DEFAULT_TAKEOVER_DELAY_MILLIS);
     for (int i = 0; i < AppProcess.VERTICLE_INSTANCES; i++) {
-      process.services.offerSingleton("job", terms, new Instance(process), process.log());
+      process.services.offerSingleton(name, terms, new Instance(process), process.log());
     }
   }
 
@@ -158,6 +162,11 @@ final class Singletons {
       stopping = false;
       drainSkipped = false;
       consumer = null;
+      if (!usesStore) {
+        instances.add(this);
+        process.run(() -> started.accept(name));
+        return;
+      }
       Calls.Call call = cluster.calls.begin(process, Calls.Kind.SINGLETON_START);
       cluster
           .store
@@ -169,7 +178,7 @@ final class Singletons {
                   end.accept(Optional.ofNullable(cause));
                 } else {
                   instances.add(this);
-                  started.accept("job");
+                  started.accept(name);
                 }
               });
     }
@@ -178,7 +187,7 @@ final class Singletons {
     public void stop() {
       stopping = true;
       if (instances.contains(this)) {
-        consumer = drainSkipped ? null : new BusConsumer(process, drainMillis());
+        consumer = drainSkipped || !usesStore ? null : new BusConsumer(process, drainMillis());
         drained().onComplete(idle -> undeploy());
       }
     }
@@ -212,7 +221,7 @@ final class Singletons {
       process.after(
           STOP_MILLIS,
           () -> {
-            if (!drainSkipped) {
+            if (!drainSkipped && usesStore) {
               cluster.carts.sendWhileStopping(process, false);
             }
             ended.accept(Optional.empty());

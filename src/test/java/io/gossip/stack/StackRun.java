@@ -25,6 +25,7 @@ final class StackRun {
 
   private StackRun(
       long seed,
+      int scale,
       Setup setup,
       Random random,
       Platform platform,
@@ -35,7 +36,7 @@ final class StackRun {
     this.setup = setup;
     this.selfHealing = selfHealing;
     this.script = script;
-    this.cluster = new Cluster(setup, platform, random);
+    this.cluster = new Cluster(setup, platform, random, scale);
     this.journal = cluster.journal;
     this.liveness = new LivenessOracle(cluster);
     journal.note(setup.toString());
@@ -47,13 +48,19 @@ final class StackRun {
    * platform has a random stream of its own, so that it does not change the accidents.
    */
   static StackRun of(long seed) {
-    return of(seed, Setup::draw);
+    return of(seed, 1, Setup::draw);
+  }
+
+  /** Like {@link #of(long)}, with ten times as many keyed services, singletons and jobs. */
+  static StackRun withManyServices(long seed) {
+    return of(seed, 10, Setup::draw);
   }
 
   /** Like {@link #of(long)}, with shared data in members that only call {@code Gossip.start}. */
   static StackRun withoutManager(long seed) {
     return of(
         seed,
+        1,
         random ->
             Stream.generate(() -> Setup.draw(random))
                 .filter(Setup::clustered)
@@ -62,12 +69,13 @@ final class StackRun {
                 .through(random.nextInt(3) == 0 ? Setup.Entry.MIXED : Setup.Entry.START));
   }
 
-  private static StackRun of(long seed, Function<Random, Setup> draw) {
+  private static StackRun of(long seed, int scale, Function<Random, Setup> draw) {
     Random random = random(seed);
     Random platformRandom = random(~seed);
     boolean selfHealing = seed % 2 == 0;
     return new StackRun(
         seed,
+        scale,
         draw.apply(random),
         random,
         Platform.draw(platformRandom),
@@ -80,6 +88,7 @@ final class StackRun {
   static StackRun of(long seed, Setup setup, Platform platform, Consumer<Accidents> script) {
     return new StackRun(
         seed,
+        1,
         setup,
         random(seed),
         platform,
@@ -167,6 +176,9 @@ final class StackRun {
     cluster.machines.forEach(cluster::beginClose);
     cluster.machines.forEach(cluster::close);
     cluster.carts.judge();
+    if (cluster.jobs != null) {
+      cluster.jobs.oracles.forEach(JobOracle::judge);
+    }
   }
 
   /** A hash of every packet, event and call, and of the story. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,17 +28,24 @@ class StackTest {
   @Test
   @LongSimulation
   void theStackKeepsItsPromises() {
-    playSeeds(StackRun::of);
+    playSeeds(Seeds.stream(SEEDS), StackRun::of);
   }
 
   @Test
   @LongSimulation
   void theStackKeepsItsPromisesWithoutTheManager() {
-    playSeeds(StackRun::withoutManager);
+    playSeeds(Seeds.stream(SEEDS), StackRun::withoutManager);
   }
 
-  private static void playSeeds(LongFunction<StackRun> draw) {
-    long[] seeds = Seeds.stream(SEEDS).toArray();
+  @Test
+  @LongSimulation
+  void theStackKeepsItsPromisesWithTenTimesTheServices() {
+    int count = Math.ceilDiv((int) Seeds.stream(SEEDS).count(), 10);
+    playSeeds(Seeds.exactly(count), StackRun::withManyServices);
+  }
+
+  private static void playSeeds(LongStream series, LongFunction<StackRun> draw) {
+    long[] seeds = series.toArray();
     Summary summary = new Summary();
     List<String> failures = new ArrayList<>();
     for (long seed : seeds) {

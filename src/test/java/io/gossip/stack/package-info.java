@@ -6,8 +6,8 @@
  *   <li>{@code Cluster} holds the machines. An {@code AppProcess} runs the production code of each
  *       layer, connected by a {@code *Layer} class in place of Vert.x.
  *   <li>{@code Network}, {@code Store} and {@code Database} model the environment, and {@code
- *       Carts}, {@code Writers} and {@code Singletons} the application. A {@code Browser} uses its
- *       sessions.
+ *       Carts}, {@code Writers}, {@code Singletons} and {@code ScheduledJobs} the application. A
+ *       {@code Browser} uses its sessions.
  *   <li>The {@code *Oracle} classes compare what the application saw with the {@code Faults} that
  *       were injected.
  * </ul>
