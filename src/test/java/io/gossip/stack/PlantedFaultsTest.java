@@ -316,6 +316,30 @@ class PlantedFaultsTest {
     assertReports(Rule.LOGOUT_HOLDS, 1, run -> run.setup.clustered());
   }
 
+  @Test
+  void aHostThatConfirmsALockWithoutAsking() throws Exception {
+    plant("assembly/ServiceData", "compose(FencedLock::held)", "map(true)");
+    assertReports(Rule.ONE_INSTANCE, 1, run -> run.setup.raft());
+  }
+
+  @Test
+  void aViewThatDropsChangesOfState() throws Exception {
+    plant("assembly/ServiceView", "getOrDefault(entry.key(),", "getOrDefault(entry.peer(),");
+    assertReports(Rule.SINGLETON_RUNS, 1, run -> !run.setup.clustered());
+  }
+
+  @Test
+  void aJobWhoseRunEndsBeforeItsWork() throws Exception {
+    plant("assembly/LocalJob", "work.run(", "host.later(() -> ended.accept(null)); work.run(");
+    assertReports(Rule.ONE_INSTANCE, 1, run -> run.setup.clustered());
+  }
+
+  @Test
+  void aJobThatSkipsAnUnfinishedRun() throws Exception {
+    plant("services/jobs/JobRunner", "Run unfinished = job.running();", "Run unfinished = null;");
+    assertReports(Rule.JOB_REPEATED, 1, run -> run.setup.clustered());
+  }
+
   /** Moves one line of {@code Shutdown.run} in front of another. */
   private void moveShutdownStep(String moved, String before) throws IOException {
     Path source = sourceOf("assembly/shutdown/Shutdown");

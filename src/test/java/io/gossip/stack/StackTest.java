@@ -3,6 +3,7 @@ package io.gossip.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.FailedAsserts;
 import io.gossip.LongSimulation;
 import io.gossip.Seeds;
 import java.io.IOException;
@@ -49,7 +50,10 @@ class StackTest {
     Summary summary = new Summary();
     List<String> failures = new ArrayList<>();
     for (long seed : seeds) {
-      StackRun run = draw.apply(seed).play();
+      StackRun run;
+      try (var _ = FailedAsserts.watch("seed " + seed)) {
+        run = draw.apply(seed).play();
+      }
       summary.add(run.journal);
       for (String violation : run.journal.failures()) {
         String failure = "seed " + seed + ": " + violation;
