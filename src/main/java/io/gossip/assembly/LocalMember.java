@@ -42,6 +42,7 @@ public final class LocalMember implements Shareable {
   private final AtomicReference<@Nullable Peer> peer = new AtomicReference<>();
   private final AtomicReference<@Nullable MemberCalls> calls = new AtomicReference<>();
   private final AtomicReference<@Nullable MemberData> data = new AtomicReference<>();
+  private final AtomicReference<@Nullable Supplier<Future<?>>> handover = new AtomicReference<>();
   private final AtomicReference<@Nullable Context> application = new AtomicReference<>();
   private volatile @Nullable MemberCalls fakeCalls;
   private volatile boolean node;
@@ -153,8 +154,7 @@ public final class LocalMember implements Shareable {
 
   /** Sets the {@link #calls}, and returns an action that withdraws them. */
   public Runnable useCalls(MemberCalls offered) {
-    calls.set(offered);
-    return () -> calls.compareAndSet(offered, null);
+    return use(calls, offered);
   }
 
   /**
@@ -167,8 +167,7 @@ public final class LocalMember implements Shareable {
 
   /** Sets the {@link #application}, and returns an action that withdraws it. */
   public Runnable useApplication(Context offered) {
-    application.set(offered);
-    return () -> application.compareAndSet(offered, null);
+    return use(application, offered);
   }
 
   /** Returns the shared data; empty if the member has neither that nor the cluster manager. */
@@ -178,8 +177,7 @@ public final class LocalMember implements Shareable {
 
   /** Sets the {@link #data}, and returns an action that withdraws it. */
   public Runnable useData(MemberData offered) {
-    data.set(offered);
-    return () -> data.compareAndSet(offered, null);
+    return use(data, offered);
   }
 
   /** Sets the shared data for the services of the next peer; null if it has none. */
@@ -192,10 +190,20 @@ public final class LocalMember implements Shareable {
     return peer.get() != null && serviceData == null;
   }
 
-  /** See {@link MemberData#handOver}. */
+  /** Passes this member's part of the data to the others, before its peer announces the leave. */
   public Future<?> handOverData() {
-    MemberData current = data.get();
-    return current == null ? Future.succeededFuture() : current.handOver();
+    Supplier<Future<?>> current = handover.get();
+    return current == null ? Future.succeededFuture() : current.get();
+  }
+
+  /** Sets what {@link #handOverData} runs, and returns an action that withdraws it. */
+  public Runnable useHandover(Supplier<Future<?>> offered) {
+    return use(handover, offered);
+  }
+
+  private static <T> Runnable use(AtomicReference<@Nullable T> slot, T offered) {
+    slot.set(offered);
+    return () -> slot.compareAndSet(offered, null);
   }
 
   /** Like {@link #useCalls}, for a {@code FakeGossip}. */

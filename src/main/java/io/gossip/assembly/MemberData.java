@@ -30,9 +30,4 @@ public interface MemberData {
   default long now() {
     return clock().now();
   }
-
-  /** Passes this member's part of the data to the others, before its peer announces the leave. */
-  default Future<?> handOver() {
-    return Future.succeededFuture();
-  }
 }

@@ -1,6 +1,5 @@
 package io.gossip.client;
 
-import io.gossip.assembly.KeyedStats;
 import io.gossip.assembly.LocalKeyed;
 import io.gossip.assembly.LocalMember;
 import io.gossip.bus.FailureCode;
@@ -64,10 +63,6 @@ final class KeyedRuntime implements KeyedHost {
                 local -> new KeyedRuntime(vertx, name, local),
                 (_, problem, cause) -> LOG.warn("Keyed service {}: {}", name, problem, cause));
     return ((KeyedRuntime) service.application()).api;
-  }
-
-  KeyedStats stats() {
-    return local.stats();
   }
 
   void request(

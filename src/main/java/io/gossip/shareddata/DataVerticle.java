@@ -1,7 +1,6 @@
 package io.gossip.shareddata;
 
 import io.gossip.assembly.LocalMember;
-import io.gossip.assembly.MemberData;
 import io.gossip.bus.internal.LocalBus;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.GossipClusterOptions;
@@ -13,9 +12,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.shareddata.AsyncMap;
-import io.vertx.core.shareddata.Counter;
-import io.vertx.core.shareddata.Lock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -65,7 +61,7 @@ public final class DataVerticle implements Deployable {
     return Objects.requireNonNull(run, "run").stop();
   }
 
-  private static final class Run implements MemberData {
+  private static final class Run {
     private final Context context;
     private final Vertx vertx;
     private final LocalMember member;
@@ -90,7 +86,8 @@ public final class DataVerticle implements Deployable {
       new LocalBus(vertx).serve(peer.addresses().lead(), data.node().services()::lead);
       List<Runnable> withdrawals =
           List.of(
-              member.useData(this),
+              member.useData(data.node()),
+              member.useHandover(this::handOver),
               member.monitoring().addReadiness(node::notReady),
               Contexts.onClose(
                   vertx, () -> Future.succeededFuture().andThen(now -> node.stopBegins())),
@@ -124,34 +121,13 @@ public final class DataVerticle implements Deployable {
       }
     }
 
-    @Override
-    public Future<?> handOver() {
+    private Future<?> handOver() {
       if (data.node().id().isEmpty()) {
         return data.close(); // The join has failed, so the agreement has not started.
       }
       return node.handOver()
           .transform(handedOver -> data.close())
           .andThen(closed -> peer.leaving());
-    }
-
-    @Override
-    public <K, V> Future<AsyncMap<K, V>> map(String name) {
-      return data.node().map(name);
-    }
-
-    @Override
-    public Future<Lock> lock(String name, long timeoutMillis) {
-      return data.node().lock(name, timeoutMillis);
-    }
-
-    @Override
-    public Future<Counter> counter(String name) {
-      return data.node().counter(name);
-    }
-
-    @Override
-    public Future<Long> increment(String name, long ttlMillis) {
-      return data.node().increment(name, ttlMillis);
     }
   }
 }

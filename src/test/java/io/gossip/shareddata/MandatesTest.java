@@ -3,7 +3,6 @@ package io.gossip.shareddata;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.assembly.ServiceData;
-import io.gossip.bus.internal.LeadRequest;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.FencedLock;
 import io.gossip.services.Loop;
@@ -87,11 +86,12 @@ class MandatesTest {
   }
 
   private Future<JsonObject> asks() {
-    return mandates.lead(new LeadRequest("cron", "me", false).toJson());
+    return mandates.lead(JsonObject.of("task", "cron", "id", "me"));
   }
 
   private void ends() {
-    assertEquals(DOES_NOT, mandates.lead(new LeadRequest("cron", "me", true).toJson()).result());
+    assertEquals(
+        DOES_NOT, mandates.lead(JsonObject.of("task", "cron", "id", "me", "ends", true)).result());
   }
 
   @Test

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.LongSimulation;
-import io.gossip.bus.internal.LeadRequest;
 import io.gossip.member.Bytes;
 import io.gossip.monitoring.health.Severity;
 import io.gossip.services.keyed.Result;
 import io.gossip.services.keyed.Settings;
 import io.gossip.stack.Setup.Backend;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.Lock;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +124,7 @@ class EarlyCallsTest {
   @Test
   void aCandidateIsAnsweredDuringTheSearch() {
     AppProcess process = startFirst(Backend.MEMORY, false);
-    var answer = process.node.services().lead(new LeadRequest("task", "id", false).toJson());
+    var answer = process.node.services().lead(JsonObject.of("task", "task", "id", "id"));
     assertFalse(cluster.await(6_000, answer).getBoolean("leads"));
   }
 

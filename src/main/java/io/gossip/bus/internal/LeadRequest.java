@@ -1,6 +1,5 @@
 package io.gossip.bus.internal;
 
-import io.vertx.core.json.JsonObject;
 
 /**
  * The body of {@code gossip.lead}: a request to acquire, renew or release leadership.
@@ -15,10 +14,5 @@ public record LeadRequest(String task, String id, boolean ends) {
         Requests.name("task", fields.text("task")),
         Requests.name("id", fields.text("id")),
         fields.has("ends") && fields.flag("ends"));
-  }
-
-  public JsonObject toJson() {
-    JsonObject json = new JsonObject().put("task", task).put("id", id);
-    return ends ? json.put("ends", true) : json;
   }
 }

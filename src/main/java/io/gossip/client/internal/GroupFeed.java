@@ -15,14 +15,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Feeds a peer's members and shared state to a follower. All calls run on one context. */
 public final class GroupFeed implements Registration, MemberFollower {
   private final Context context;
   private final GossipClient client;
   private final GroupFollower follower;
-  private final Consumer<MemberEvent> events;
   private final Promise<Void> filled = Promise.promise();
   private List<Registration> registrations = List.of();
 
@@ -35,13 +33,6 @@ public final class GroupFeed implements Registration, MemberFollower {
 
   /** Starts the feed immediately. The follower is called on the given context. */
   public GroupFeed(Context context, GossipClient client, GroupFollower follower) {
-    this(context, client, follower, event -> {});
-  }
-
-  /** Also passes each member event, with its evidence, before the follower receives the member. */
-  public GroupFeed(
-      Context context, GossipClient client, GroupFollower follower, Consumer<MemberEvent> events) {
-    this.events = events;
     this.context = context;
     this.client = client;
     this.follower = follower;
@@ -108,7 +99,6 @@ public final class GroupFeed implements Registration, MemberFollower {
 
   @Override
   public void changed(MemberEvent event, MemberView view) {
-    events.accept(event);
     if (event.type() == MemberEventType.REAP) {
       follower.forget(event.member().name());
     } else {

@@ -8,7 +8,6 @@ import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** What a user can ask of the shared state of a group. */
@@ -117,11 +116,6 @@ public final class StateCommands {
       owners.put(known.owner(), known.version());
     }
     return owners;
-  }
-
-  /** The channels that this peer belongs to. */
-  public Set<String> channels() {
-    return state.states().channels();
   }
 
   /** Sizes of what is held, for gauges. */

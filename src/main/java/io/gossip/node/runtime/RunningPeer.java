@@ -124,10 +124,6 @@ final class RunningPeer {
     return parts;
   }
 
-  String run() {
-    return run;
-  }
-
   String name() {
     return name;
   }

@@ -56,10 +56,6 @@ final class ReplicaIds {
     mappedNodes = null;
   }
 
-  String self() {
-    return own.id;
-  }
-
   /** Adds this node's claim or client role to its description. */
   Bytes addTo(Bytes description) {
     if (client) {
