@@ -152,6 +152,15 @@ class ArchitectureTest {
   }
 
   @Test
+  void servicesReachTheirMemberWithoutTheEventBus() {
+    String adapters =
+        "(services|assembly)\\..*|client\\.(Singleton|KeyedRuntime|Leadership).*|app\\.JobOffer|.*ServicePeer";
+    assertThat(usersOf("\\.(GossipClient|LocalBus)$"))
+        .contains("client.BusGossipClient")
+        .noneMatch(user -> user.matches(adapters));
+  }
+
+  @Test
   void onlyTheApplicationsOwnObjectsReachItsMapper() {
     assertThat(
             usersOf(

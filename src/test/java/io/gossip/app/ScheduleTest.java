@@ -82,6 +82,35 @@ class ScheduleTest {
   }
 
   @Test
+  void aMemberHasOneCandidacyForEachJobHoweverManyInstancesOfferIt() throws Exception {
+    List<String> written = new CopyOnWriteArrayList<>();
+    gossip.client().state().onChange(entry -> written.add(entry.key()));
+    Supplier<Deployable> verticle =
+        () ->
+            _ ->
+                Future.all(
+                    IntStream.range(0, 200)
+                        .mapToObj(i -> gossip.schedule("report-" + i, HOUR, this::run))
+                        .toList());
+    await(vertx.deployVerticle(verticle, new DeploymentOptions().setInstances(8)));
+    advance(1);
+
+    assertThat(hours).hasSize(200).containsOnly(1L);
+    assertThat(written).as("standby, starting and running").hasSizeLessThanOrEqualTo(3 * 200);
+  }
+
+  @Test
+  void aJobInterceptsNoMessages() throws Exception {
+    deploy(1);
+    advance(1);
+
+    assertThat(hours).containsExactly(1L);
+    assertThat(vertx.eventBus())
+        .extracting("inboundInterceptors", "outboundInterceptors")
+        .allSatisfy(interceptors -> assertThat((Object[]) interceptors).isEmpty());
+  }
+
+  @Test
   void aJobFollowsRealTimeUntilTheFirstAdvance() throws Exception {
     FakeGossip.create(vertx, "other");
     Promise<Instant> ran = Promise.promise();
