@@ -4,8 +4,8 @@ import io.gossip.assembly.LocalJob;
 import io.gossip.assembly.LocalMember;
 import io.gossip.assembly.LocalServices;
 import io.gossip.assembly.MemberClock;
-import io.gossip.assembly.MemberServices;
 import io.gossip.assembly.OfferVerticle;
+import io.gossip.assembly.RunningServices;
 import io.gossip.client.Registration;
 import io.gossip.isolation.Contexts;
 import io.gossip.services.ServiceLog;
@@ -42,7 +42,7 @@ final class JobOffer implements JobRunner.Work {
       ScheduledJob job) {
     // A request's context must not stay with all later runs.
     JobOffer work = new JobOffer(Contexts.root(vertx.getOrCreateContext()), job);
-    MemberServices services = LocalMember.servicesIn(vertx, address).running();
+    RunningServices services = LocalMember.servicesIn(vertx, address).running();
     return OfferVerticle.open(
             vertx,
             () -> {

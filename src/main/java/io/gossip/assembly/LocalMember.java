@@ -36,7 +36,7 @@ public final class LocalMember implements Shareable {
   private final KeyChanges keyChanges = new KeyChanges();
   private final DeliveryHolds deliveryHolds = new DeliveryHolds();
   private final Map<Vertx, LocalServices> services = new ConcurrentHashMap<>();
-  private final List<MemberServices> running = new CopyOnWriteArrayList<>();
+  private final List<RunningServices> running = new CopyOnWriteArrayList<>();
   private final AtomicReference<@Nullable ServiceLink> link = new AtomicReference<>();
   private final Map<Vertx, Supplier<JsonObject>> stores = new ConcurrentHashMap<>();
   private final AtomicReference<@Nullable Peer> peer = new AtomicReference<>();
@@ -119,13 +119,13 @@ public final class LocalMember implements Shareable {
   }
 
   /** Returns a live view of the services in all Vert.x instances. */
-  List<MemberServices> running() {
+  List<RunningServices> running() {
     return running;
   }
 
   /** Adds the services of an application. */
-  public MemberServices addServices(MemberServices.Platform platform) {
-    MemberServices added = new MemberServices(platform, this);
+  public RunningServices addServices(RunningServices.Platform platform) {
+    RunningServices added = new RunningServices(platform, this);
     running.add(added);
     return added;
   }

@@ -2,8 +2,8 @@ package io.gossip.assembly;
 
 import io.gossip.assembly.shutdown.Shutdown;
 import io.gossip.services.singleton.Candidate;
+import io.gossip.services.singleton.CandidateOffer;
 import io.gossip.services.singleton.Move;
-import io.gossip.services.singleton.Offer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
@@ -16,13 +16,17 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class LocalOffer implements Shutdown.Singleton {
   private final Candidate candidate;
-  private final Offer offer;
-  private final MemberServices.Platform platform;
+  private final CandidateOffer offer;
+  private final RunningServices.Platform platform;
   private final AtomicBoolean closing = new AtomicBoolean();
   private final Promise<Void> removed = Promise.promise();
   private final Future<Void> ended;
 
-  LocalOffer(Candidate candidate, Offer offer, MemberServices.Platform platform, Runnable unlist) {
+  LocalOffer(
+      Candidate candidate,
+      CandidateOffer offer,
+      RunningServices.Platform platform,
+      Runnable unlist) {
     this.candidate = candidate;
     this.offer = offer;
     this.platform = platform;

@@ -24,7 +24,7 @@ public final class LocalServices {
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  private final MemberServices running;
+  private final RunningServices running;
   private final AtomicReference<@Nullable Relay> relay = new AtomicReference<>();
   private final RequestPort requestPort = new RequestPort();
   private final BusRequests requests;
@@ -47,7 +47,7 @@ public final class LocalServices {
     };
   }
 
-  public MemberServices running() {
+  public RunningServices running() {
     return running;
   }
 
@@ -63,7 +63,7 @@ public final class LocalServices {
     return relay;
   }
 
-  private record VertxPlatform(Vertx vertx) implements MemberServices.Platform {
+  private record VertxPlatform(Vertx vertx) implements RunningServices.Platform {
     @Override
     public Loop newLoop() {
       return new ContextLoop(Contexts.detached(vertx));

@@ -6,7 +6,7 @@ import io.gossip.member.Bytes;
 import io.gossip.services.Answer;
 import io.gossip.services.Arrival;
 import io.gossip.services.Failure;
-import io.gossip.services.Listing;
+import io.gossip.services.KeyListing;
 import io.gossip.services.Loop;
 import io.gossip.services.SeedSearch;
 import io.gossip.services.ServiceHost;
@@ -38,7 +38,7 @@ final class MemberHost implements ServiceHost {
   private static final String NOT_RUNNING =
       "no peer is running; start a member with Gossip.start, and wait for its result";
 
-  private final MemberServices services;
+  private final RunningServices services;
   private final Loop loop;
   private final MemberClock clock;
   private final ServiceLog log;
@@ -46,7 +46,7 @@ final class MemberHost implements ServiceHost {
   private Runnable stopServing = () -> {};
   private long deployments;
 
-  MemberHost(MemberServices services, Loop loop, MemberClock clock, ServiceLog log) {
+  MemberHost(RunningServices services, Loop loop, MemberClock clock, ServiceLog log) {
     this.services = services;
     this.loop = loop;
     this.clock = clock;
@@ -119,7 +119,7 @@ final class MemberHost implements ServiceHost {
   }
 
   @Override
-  public void read(String key, Consumer<Listing> done, Consumer<Failure> failed) {
+  public void read(String key, Consumer<KeyListing> done, Consumer<Failure> failed) {
     onPeer(peer -> peer.read(key, listing -> later(() -> done.accept(listing))), _ -> {}, failed);
   }
 

@@ -1,7 +1,7 @@
 package io.gossip.assembly;
 
 import io.gossip.member.Bytes;
-import io.gossip.services.Listing;
+import io.gossip.services.KeyListing;
 import io.gossip.services.SeedSearch;
 import io.gossip.services.ServiceHost;
 import io.vertx.core.Future;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface MemberPeer {
   /** Calls the reader after all changes that the listing reflects, and before any other. */
-  Future<?> read(String key, Consumer<Listing> reader);
+  Future<?> read(String key, Consumer<KeyListing> reader);
 
   Future<?> set(String key, Bytes value);
 

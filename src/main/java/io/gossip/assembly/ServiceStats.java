@@ -16,7 +16,7 @@ public final class ServiceStats {
     for (KeyedStats service : KeyedStats.of(member)) {
       field(stats, "keyed").put(service.service(), encode(service));
     }
-    for (MemberServices services : member.running()) {
+    for (RunningServices services : member.running()) {
       new TreeMap<>(services.candidacies)
           .forEach(
               (name, each) ->

@@ -94,7 +94,7 @@ public final class ServicesEndpoint implements MemberCalls.Endpoint {
     return result.future();
   }
 
-  private <T> Map<String, T> all(Function<MemberServices, Map<String, T>> kind) {
+  private <T> Map<String, T> all(Function<RunningServices, Map<String, T>> kind) {
     Map<String, T> all = new HashMap<>();
     local.running().stream().map(kind).forEach(all::putAll);
     return all;

@@ -8,10 +8,10 @@ import io.gossip.config.input.OptionRule;
 import io.gossip.member.internal.Printable;
 import io.gossip.services.ServiceLog;
 import io.gossip.services.keyed.SharedDataRemedy;
+import io.gossip.services.singleton.CandidateOffer;
 import io.gossip.services.singleton.Election;
 import io.gossip.services.singleton.Grant;
 import io.gossip.services.singleton.Marker;
-import io.gossip.services.singleton.Offer;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -56,7 +56,8 @@ record SingletonOffer(OfferVerticle deployed) implements SingletonDeployment {
         };
     LocalServices services = LocalMember.servicesIn(vertx, prefix);
     var terms =
-        new Offer.Terms(exclusive, options.getRetryMillis(), options.getTakeoverDelayMillis());
+        new CandidateOffer.Terms(
+            exclusive, options.getRetryMillis(), options.getTakeoverDelayMillis());
     var instances = new SingletonVerticle(services.requests(), name, options, checked);
     return OfferVerticle.open(
             vertx, () -> services.running().offerSingleton(name, terms, instances, LOG))

@@ -1,8 +1,8 @@
 package io.gossip.client;
 
 import io.gossip.assembly.shutdown.BusRequests;
+import io.gossip.services.singleton.CandidateOffer;
 import io.gossip.services.singleton.Grant;
-import io.gossip.services.singleton.Offer;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Deploys the instances of a singleton on the context of its candidate. */
 @NullMarked
-final class SingletonVerticle implements Offer.Service {
+final class SingletonVerticle implements CandidateOffer.Service {
   private final BusRequests requests;
   private final String name;
   private final SingletonOptions options;

@@ -21,7 +21,7 @@ public interface ServiceHost extends Loop, ServiceLog {
   /** Receives the members and one state key: first a list, and then every change to it. */
   interface Follower {
     /** Replaces everything. Called again for each new run of the peer. */
-    void listed(Listing listing);
+    void listed(KeyListing listing);
 
     void changed(MemberEvent event);
 
@@ -50,7 +50,7 @@ public interface ServiceHost extends Loop, ServiceLog {
   Runnable follow(String key, Follower follower);
 
   /** Asks the peer. The result arrives in order with the changes that followers receive. */
-  void read(String key, Consumer<Listing> done, Consumer<Failure> failed);
+  void read(String key, Consumer<KeyListing> done, Consumer<Failure> failed);
 
   SeedSearch seedSearch();
 

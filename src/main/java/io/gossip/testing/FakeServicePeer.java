@@ -2,7 +2,7 @@ package io.gossip.testing;
 
 import io.gossip.assembly.MemberPeer;
 import io.gossip.member.Bytes;
-import io.gossip.services.Listing;
+import io.gossip.services.KeyListing;
 import io.gossip.services.SeedSearch;
 import io.vertx.core.Future;
 import java.util.List;
@@ -14,9 +14,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record FakeServicePeer(FakePeer peer) implements MemberPeer {
   @Override
-  public Future<?> read(String key, Consumer<Listing> reader) {
+  public Future<?> read(String key, Consumer<KeyListing> reader) {
     synchronized (peer) {
-      reader.accept(new Listing(peer.members().all(), peer.state().all(key)));
+      reader.accept(new KeyListing(peer.members().all(), peer.state().all(key)));
     }
     return Future.succeededFuture();
   }

@@ -2,7 +2,7 @@ package io.gossip.stack;
 
 import io.gossip.assembly.LocalMember;
 import io.gossip.assembly.LocalOffer;
-import io.gossip.assembly.MemberServices;
+import io.gossip.assembly.RunningServices;
 import io.gossip.assembly.shutdown.Shutdown;
 import io.gossip.assembly.shutdown.Shutdown.PeerSteps;
 import io.gossip.assembly.shutdown.Shutdown.Reason;
@@ -48,7 +48,7 @@ final class AppProcess implements Scheduler, Shutdown.Services {
   final Monitoring monitoring = new Monitoring(this::monotonicTime);
   final MemberReport report;
   final ServiceLayer serviceLayer;
-  final MemberServices services;
+  final RunningServices services;
 
   /** The conflicts and discards that its member has published. */
   final List<SharedDataEvent> dataEvents = new ArrayList<>();

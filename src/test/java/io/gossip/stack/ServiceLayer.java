@@ -4,13 +4,13 @@ import io.gossip.assembly.LocalMember;
 import io.gossip.assembly.MemberCalls;
 import io.gossip.assembly.MemberClock;
 import io.gossip.assembly.MemberPeer;
-import io.gossip.assembly.MemberServices;
+import io.gossip.assembly.RunningServices;
 import io.gossip.assembly.ServiceLink;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
 import io.gossip.node.runtime.NodeListener;
-import io.gossip.services.Listing;
+import io.gossip.services.KeyListing;
 import io.gossip.services.Loop;
 import io.gossip.services.SeedSearch;
 import io.gossip.shareddata.raft.model.Endpoint;
@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** A simulated process and its peer, as the production wiring of the services uses them. */
-final class ServiceLayer implements MemberServices.Platform, MemberPeer, MemberCalls {
+final class ServiceLayer implements RunningServices.Platform, MemberPeer, MemberCalls {
   private final AppProcess process;
   private final GossipLayer gossip;
   private final Map<String, Endpoint> endpoints = new HashMap<>();
@@ -32,7 +32,7 @@ final class ServiceLayer implements MemberServices.Platform, MemberPeer, MemberC
   }
 
   /** Connects the member, before its peer starts. */
-  MemberServices connect(LocalMember member) {
+  RunningServices connect(LocalMember member) {
     member.sharesData(process.node == null ? null : process.node.services());
     member.useCalls(this);
     ServiceLink link = member.connect(this);
@@ -73,12 +73,12 @@ final class ServiceLayer implements MemberServices.Platform, MemberPeer, MemberC
   }
 
   @Override
-  public Future<?> read(String key, Consumer<Listing> reader) {
+  public Future<?> read(String key, Consumer<KeyListing> reader) {
     return Future.future(
         done ->
             gossip.afterEvents(
                 () -> {
-                  reader.accept(new Listing(gossip.members(), gossip.entries(key)));
+                  reader.accept(new KeyListing(gossip.members(), gossip.entries(key)));
                   done.complete();
                 }));
   }

@@ -2,8 +2,8 @@ package io.gossip.stack;
 
 import io.gossip.client.SingletonOptions;
 import io.gossip.member.MemberState;
+import io.gossip.services.singleton.CandidateOffer;
 import io.gossip.services.singleton.Grant;
-import io.gossip.services.singleton.Offer;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,7 +59,7 @@ final class Singletons {
   /** Offers the singleton, as each of several verticle instances would. */
   void offer(AppProcess process) {
     var terms =
-        new Offer.Terms(
+        new CandidateOffer.Terms(
             process.node != null,
             SingletonOptions.DEFAULT_RETRY_MILLIS,
             SingletonOptions.DEFAULT_TAKEOVER_DELAY_MILLIS);
@@ -142,7 +142,7 @@ final class Singletons {
             || cluster.reach.disturbed(other, MERGE_MILLIS);
   }
 
-  final class Instance implements Offer.Service {
+  final class Instance implements CandidateOffer.Service {
     private final AppProcess process;
     private Consumer<Optional<Throwable>> ended;
     private boolean stopping;

@@ -8,7 +8,7 @@ import io.gossip.member.Bytes;
 import io.gossip.member.MemberAddress;
 import io.gossip.member.MemberEvent;
 import io.gossip.member.StateEntry;
-import io.gossip.services.Listing;
+import io.gossip.services.KeyListing;
 import io.gossip.services.SeedSearch;
 import io.vertx.core.Future;
 import java.util.List;
@@ -42,10 +42,11 @@ record ServicePeer(GossipNode node, LocalMember member) implements MemberPeer {
   }
 
   @Override
-  public Future<?> read(String key, Consumer<Listing> reader) {
+  public Future<?> read(String key, Consumer<KeyListing> reader) {
     return node.execute(
         running ->
-            reader.accept(new Listing(running.members().members(), NodeState.all(running, key))));
+            reader.accept(
+                new KeyListing(running.members().members(), NodeState.all(running, key))));
   }
 
   @Override

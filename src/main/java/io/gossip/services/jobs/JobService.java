@@ -1,16 +1,16 @@
 package io.gossip.services.jobs;
 
 import io.gossip.services.ServiceHost;
+import io.gossip.services.singleton.CandidateOffer;
 import io.gossip.services.singleton.Grant;
-import io.gossip.services.singleton.Offer;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Activates a job's runner while its offer runs the job's singleton. */
-public final class JobService implements Offer.Service {
+public final class JobService implements CandidateOffer.Service {
   /** A job needs shared data, so it never waits as a minority. */
-  public static final Offer.Terms TERMS = new Offer.Terms(true, 1_000, 0);
+  public static final CandidateOffer.Terms TERMS = new CandidateOffer.Terms(true, 1_000, 0);
 
   /**
    * How long a stop waits for the current run, whose lock keeps others from starting afterwards.

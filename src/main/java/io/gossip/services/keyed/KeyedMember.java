@@ -6,7 +6,7 @@ import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
 import io.gossip.services.Arrival;
 import io.gossip.services.Failure;
-import io.gossip.services.Listing;
+import io.gossip.services.KeyListing;
 import io.gossip.services.MinorityWait;
 import io.gossip.services.ServiceHost;
 import io.gossip.services.Standing;
@@ -400,11 +400,11 @@ public final class KeyedMember implements Departure.Service {
     host.read(stateKey, listing -> checked.accept(present(listing) ? null : NOT_RUNNING), checked);
   }
 
-  private static boolean present(Listing listing) {
+  private static boolean present(KeyListing listing) {
     return listing.members().stream().anyMatch(each -> each.self() && each.state().present());
   }
 
-  private List<Announcement> announcements(Listing listing) {
+  private List<Announcement> announcements(KeyListing listing) {
     return listing.entries().stream().flatMap(entry -> encoding.decode(entry).stream()).toList();
   }
 
@@ -508,7 +508,7 @@ public final class KeyedMember implements Departure.Service {
 
   private final class Follower implements ServiceHost.Follower {
     @Override
-    public void listed(Listing listing) {
+    public void listed(KeyListing listing) {
       membership.members(listing.members());
       membership.announcements(announcements(listing));
       filled = true;
@@ -613,7 +613,7 @@ public final class KeyedMember implements Departure.Service {
           _ -> host.read(stateKey, listing -> exchanged(status, listing), failed), failed);
     }
 
-    private void exchanged(Status status, Listing listing) {
+    private void exchanged(Status status, KeyListing listing) {
       announcements(listing).forEach(each -> membership.announcement(each.status().member(), each));
       announced(status, null);
     }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * leader in the minority {@linkplain MinorityWait waits} first. If two instances meet after a
  * partition, the one that the majority ran continues.
  *
- * <p>A member has one candidate for each singleton. It runs the oldest {@link Offer}, and the
- * others wait.
+ * <p>A member has one candidate for each singleton. It runs the oldest {@link CandidateOffer}, and
+ * the others wait.
  *
  * <p>Its host must be outside the caller's deployment, so that it keeps renewing the mandate while
  * that deployment ends. The public methods may be called from any thread.
@@ -45,10 +45,10 @@ public final class Candidate {
   private final List<Runnable> awaitingIdle = new ArrayList<>();
 
   /** The open offers after the admitted one, oldest first. */
-  private final Deque<Offer> waiting = new ArrayDeque<>();
+  private final Deque<CandidateOffer> waiting = new ArrayDeque<>();
 
   /** It changes only while there is neither an instance nor an election. */
-  private volatile @Nullable Offer admitted;
+  private volatile @Nullable CandidateOffer admitted;
 
   /** Not null while there is a mandate, a claim or an instance. */
   private @Nullable Election election;
@@ -96,7 +96,7 @@ public final class Candidate {
             host, host.calls().series(CallKind.SINGLETON_START, name), markers::inTransition);
   }
 
-  public void add(Offer offer) {
+  public void add(CandidateOffer offer) {
     change(() -> waiting.add(offer));
   }
 
@@ -105,7 +105,7 @@ public final class Candidate {
    *
    * @param done called when another offer or member can take over
    */
-  public void remove(Offer offer, Move.Reason reason, Runnable done) {
+  public void remove(CandidateOffer offer, Move.Reason reason, Runnable done) {
     change(
         () -> {
           offer.closed = reason;
@@ -121,8 +121,8 @@ public final class Candidate {
     host.later(markers::close);
   }
 
-  /** See {@link Offer.Service#drained}. */
-  public void drained(Offer offer, Runnable done) {
+  /** See {@link CandidateOffer.Service#drained}. */
+  public void drained(CandidateOffer offer, Runnable done) {
     host.later(() -> offer.service.drained(done));
   }
 
@@ -133,7 +133,7 @@ public final class Candidate {
 
   /** Returns the time at which the instance on this member started, if one is running. */
   public OptionalLong runningSince() {
-    Offer offer = admitted;
+    CandidateOffer offer = admitted;
     return offer == null || offer.deploymentID == null
         ? OptionalLong.empty()
         : OptionalLong.of(startedAt);
@@ -174,7 +174,7 @@ public final class Candidate {
   private void update() {
     assert leaves >= 0 : name;
     assert election != null || (mandate == null && claim == null && turn == null) : name;
-    Offer offer = admitted == null ? admit() : admitted;
+    CandidateOffer offer = admitted == null ? admit() : admitted;
     if (offer != null) {
       advance(offer);
     }
@@ -188,9 +188,9 @@ public final class Candidate {
     }
   }
 
-  private @Nullable Offer admit() {
+  private @Nullable CandidateOffer admit() {
     assert election == null && !withdrawing : name;
-    Offer offer = waiting.poll();
+    CandidateOffer offer = waiting.poll();
     admitted = offer;
     if (offer != null) {
       minorityWait.setDelay(offer.terms.takeoverDelayMillis());
@@ -203,7 +203,7 @@ public final class Candidate {
     return offer;
   }
 
-  private void dismiss(Offer offer) {
+  private void dismiss(CandidateOffer offer) {
     admitted = null;
     if (waiting.isEmpty()) {
       markers.retract(offer.onEnd);
@@ -212,7 +212,7 @@ public final class Candidate {
     }
   }
 
-  private void advance(Offer offer) {
+  private void advance(CandidateOffer offer) {
     boolean candidate = offer.closed == null && leaves == 0 && markers.selfLive();
     boolean eligible = candidate && !offer.resting;
     if (turn != null) {
@@ -237,7 +237,7 @@ public final class Candidate {
     vacancy.update(candidate && offer.deploymentID == null && markers.running().isEmpty());
   }
 
-  private Move.Reason reasonToStop(Offer offer, Turn current) {
+  private Move.Reason reasonToStop(CandidateOffer offer, Turn current) {
     if (offer.closed != null) {
       return offer.closed;
     }
@@ -253,7 +253,7 @@ public final class Candidate {
         : (mandate == null || !mandate.agreed()) && !markers.superseded(term);
   }
 
-  private Phase phase(Offer offer) {
+  private Phase phase(CandidateOffer offer) {
     if (turn == null) {
       return offer.resting ? Phase.FAILED : claim == null ? Phase.STANDBY : Phase.CLAIMING;
     }
@@ -263,7 +263,7 @@ public final class Candidate {
     return offer.deploymentID == null ? Phase.STARTING : Phase.RUNNING;
   }
 
-  private void compete(Offer offer) {
+  private void compete(CandidateOffer offer) {
     if (election == null && !withdrawing) {
       election =
           new Election(
@@ -331,7 +331,7 @@ public final class Candidate {
     }
   }
 
-  private void begin(Offer offer, Grant granted) {
+  private void begin(CandidateOffer offer, Grant granted) {
     // The minority starts last. With the highest term, it would stop the majority's instance.
     term =
         !granted.agreed() && minorityWait.outnumbered()
@@ -354,7 +354,7 @@ public final class Candidate {
         startFailure -> change(() -> ended(offer, begun, startFailure.orElse(null))));
   }
 
-  private void ended(Offer offer, Turn ended, @Nullable Throwable startFailure) {
+  private void ended(CandidateOffer offer, Turn ended, @Nullable Throwable startFailure) {
     overlaps.ended(host.now());
     assert ended.equals(turn) : name;
     turn = null;

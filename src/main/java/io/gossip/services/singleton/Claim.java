@@ -3,7 +3,7 @@ package io.gossip.services.singleton;
 import io.gossip.member.StateEntry;
 import io.gossip.member.internal.Printable;
 import io.gossip.services.Arrival;
-import io.gossip.services.Listing;
+import io.gossip.services.KeyListing;
 import io.gossip.services.MinorityWait;
 import io.gossip.services.ServiceHost;
 import java.lang.System.Logger.Level;
@@ -110,7 +110,7 @@ final class Claim {
     host.read(Marker.PREFIX + name, this::requireDeparted, _ -> retry());
   }
 
-  private void requireDeparted(Listing listing) {
+  private void requireDeparted(KeyListing listing) {
     List<String> occupants =
         listing.entries().stream().filter(markers::occupies).map(StateEntry::peer).toList();
     if (listing.members().stream()

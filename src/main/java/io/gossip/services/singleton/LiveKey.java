@@ -7,7 +7,7 @@ import io.gossip.member.MemberEventType;
 import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.services.Failure;
-import io.gossip.services.Listing;
+import io.gossip.services.KeyListing;
 import io.gossip.services.MinorityWait;
 import io.gossip.services.ServiceHost;
 import java.lang.System.Logger.Level;
@@ -146,7 +146,7 @@ final class LiveKey implements ServiceHost.Follower {
   }
 
   @Override
-  public void listed(Listing listing) {
+  public void listed(KeyListing listing) {
     entries.clear();
     listing.entries().forEach(this::apply);
     replaceMembers(listing.members());

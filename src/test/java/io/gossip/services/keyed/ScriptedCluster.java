@@ -12,7 +12,7 @@ import io.gossip.member.MemberState;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
 import io.gossip.services.Failure;
-import io.gossip.services.Listing;
+import io.gossip.services.KeyListing;
 import io.gossip.services.PartialHost;
 import io.gossip.services.Scheduler;
 import io.gossip.services.SeedSearch;
@@ -134,7 +134,7 @@ final class ScriptedCluster {
     }
     nodes.put(name, node);
     node.member.start();
-    node.follower.listed(new Listing(all, node.entries()));
+    node.follower.listed(new KeyListing(all, node.entries()));
     if (settings != null) {
       node.member.addWorker(1, settings, failure -> {});
     }
@@ -450,8 +450,8 @@ final class ScriptedCluster {
       after(5, () -> missing.accept(List.of()));
     }
 
-    void read(String key, Consumer<Listing> done, Consumer<Failure> failed) {
-      later(() -> done.accept(new Listing(List.of(SampleMembers.self(name, 1)), entries())));
+    void read(String key, Consumer<KeyListing> done, Consumer<Failure> failed) {
+      later(() -> done.accept(new KeyListing(List.of(SampleMembers.self(name, 1)), entries())));
     }
 
     /** While the roster is not available, the member's own timeout ends the call. */

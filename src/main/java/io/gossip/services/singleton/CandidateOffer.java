@@ -1,13 +1,12 @@
 package io.gossip.services.singleton;
 
-
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One caller's offer to run a singleton on this member. It is used on its candidate's thread. */
-public final class Offer {
+public final class CandidateOffer {
   /**
    * The options of an offer.
    *
@@ -59,7 +58,7 @@ public final class Offer {
   Runnable onEnd = () -> {};
   volatile @Nullable String deploymentID;
 
-  public Offer(Terms terms, Service service) {
+  public CandidateOffer(Terms terms, Service service) {
     this.terms = terms;
     this.service = service;
   }

@@ -13,7 +13,7 @@ import io.gossip.services.keyed.KeyedHost;
 import io.gossip.services.keyed.KeyedMember;
 import io.gossip.services.keyed.Settings;
 import io.gossip.services.singleton.Candidate;
-import io.gossip.services.singleton.Offer;
+import io.gossip.services.singleton.CandidateOffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
  * or clock of its own, so that the simulation runs it too. Thread-safe.
  */
 @NullMarked
-public final class MemberServices {
+public final class RunningServices {
   /** The application's process: its Vert.x instance, or a simulated one. */
   public interface Platform {
     /** Returns a thread that belongs to no verticle. */
@@ -63,7 +63,7 @@ public final class MemberServices {
   private final Map<String, Integer> writers = new ConcurrentHashMap<>();
   private volatile LocalMember member;
 
-  MemberServices(Platform platform, LocalMember member) {
+  RunningServices(Platform platform, LocalMember member) {
     this.platform = platform;
     this.member = member;
   }
@@ -96,8 +96,8 @@ public final class MemberServices {
   }
 
   public LocalOffer offerSingleton(
-      String name, Offer.Terms terms, Offer.Service service, ServiceLog log) {
-    return offer(name, enter(name, log), new Offer(terms, service));
+      String name, CandidateOffer.Terms terms, CandidateOffer.Service service, ServiceLog log) {
+    return offer(name, enter(name, log), new CandidateOffer(terms, service));
   }
 
   /**
@@ -111,7 +111,7 @@ public final class MemberServices {
     Candidacy candidacy = enter(singleton, log);
     ServiceHost host = new MemberHost(this, candidacy.loop, clock, log);
     JobRunner runner = new JobRunner(host, name, schedule, LocalJob.holding(host, clock, work));
-    Offer offer = new Offer(JobService.TERMS, new JobService(host, runner));
+    CandidateOffer offer = new CandidateOffer(JobService.TERMS, new JobService(host, runner));
     LocalJob job = new LocalJob(host, runner, offer(singleton, candidacy, offer));
     jobs.add(job);
     job.offer()
@@ -136,7 +136,7 @@ public final class MemberServices {
         });
   }
 
-  private LocalOffer offer(String name, Candidacy candidacy, Offer offer) {
+  private LocalOffer offer(String name, Candidacy candidacy, CandidateOffer offer) {
     long number = lastOffer.incrementAndGet();
     Runnable remove =
         () -> {

@@ -5,4 +5,4 @@ import io.gossip.member.StateEntry;
 import java.util.List;
 
 /** The peer's members, and their entries for one state key, at one moment. */
-public record Listing(List<Member> members, List<StateEntry> entries) {}
+public record KeyListing(List<Member> members, List<StateEntry> entries) {}
