@@ -103,6 +103,7 @@ final class JobOracle {
     List<AppProcess> servers =
         cluster.running().stream().filter(each -> each.machine.server).toList();
     if (!cluster.writers.writing()
+        || cluster.groups.diverged()
         || servers.stream().noneMatch(AppProcess::ready)
         || servers.stream().anyMatch(each -> cluster.writers.waited(each) > RECORD_MILLIS)
         || cluster.faults.recently(CHECK_MILLIS, JobOracle::concernsData)) {
