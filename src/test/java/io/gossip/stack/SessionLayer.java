@@ -64,9 +64,8 @@ final class SessionLayer {
     String foundId = found == null ? null : found.id();
     Map<String, Object> values = new TreeMap<>(session.data());
     request.running.complete();
-    return request
-        .work
-        .compose(_ -> process.timer(0))
+    Future<?> work = request.work == null ? Future.succeededFuture() : request.work;
+    return work.compose(_ -> process.timer(0))
         .compose(
             _ -> {
               if (!process.active()) {

@@ -73,7 +73,7 @@ final class SessionOracle {
       judge(Rule.COOKIE_ONLY_FOR_NEW_ID, !carriesId, () -> false, request + " sets the old ID");
     }
     // The flush of a slow request rightly fails if its session has ended meanwhile.
-    boolean mayFail = request.work != WebRequest.NO_WORK && request.save == Save.FLUSH;
+    boolean mayFail = request.work != null && request.save == Save.FLUSH;
     if (quietSince(request.sentAt) && request.server.active() && !mayFail) {
       judge(Rule.SESSIONS_SERVED, prompt(request), () -> false, describeDelay(request));
     }

@@ -52,8 +52,6 @@ final class WebRequest {
     }
   }
 
-  static final Future<?> NO_WORK = Future.succeededFuture();
-
   final String name;
   final Save save;
 
@@ -65,8 +63,8 @@ final class WebRequest {
   /** Completes once the application has the session. */
   final Promise<Void> running = Promise.promise();
 
-  /** What the application waits for before its {@link #handler} runs. */
-  Future<?> work = NO_WORK;
+  /** What a slow request waits for before its {@link #handler} runs; null for others. */
+  Future<?> work;
 
   String cookie;
   AppProcess server;
