@@ -67,6 +67,13 @@ class PlantedFaultsTest {
     assertReports(Rule.AT_MOST_ONCE, 2, run -> run.setup.servers() > 1);
   }
 
+  /** The callers notice nothing, so only the assertion in the product can report it. */
+  @Test
+  void aMailboxTotalThatLeaks() throws Exception {
+    plant("services/keyed/Mailboxes", "bytes -= sizeOf(delivery);", "");
+    assertReports(Rule.NO_EXCEPTION, 1, run -> true);
+  }
+
   @Test
   void tokensThatStartAgainAfterADataLoss() throws Exception {
     plant("shareddata/Rosters", "return fenced.fence();", "return previous + 1;");
