@@ -75,6 +75,12 @@ class PlantedFaultsTest {
   }
 
   @Test
+  void anAssertionThatFailsInTheHandlerOfAFuture() throws Exception {
+    plant("services/keyed/Channel", "assert unacknowledged != null;", "assert number() < 50;");
+    assertReports(Rule.NO_EXCEPTION, 1, run -> run.setup.servers() > 1);
+  }
+
+  @Test
   void tokensThatStartAgainAfterADataLoss() throws Exception {
     plant("shareddata/Rosters", "return fenced.fence();", "return previous + 1;");
     assertReports(

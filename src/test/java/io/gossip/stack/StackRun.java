@@ -3,6 +3,7 @@ package io.gossip.stack;
 import io.gossip.Seeds;
 import io.gossip.config.Logged;
 import io.gossip.stack.Copies.Write;
+import io.vertx.core.impl.future.FutureBase;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -115,6 +116,8 @@ final class StackRun {
   }
 
   private void run() {
+    // A future without a context otherwise drops what its handlers throw, even a failed assertion.
+    FutureBase.exceptionHandler(Thread.currentThread(), journal::threw);
     try {
       deploy();
       script.accept(new Accidents(cluster));
@@ -122,6 +125,8 @@ final class StackRun {
       shutDown();
     } catch (RuntimeException | AssertionError e) {
       journal.threw(e);
+    } finally {
+      FutureBase.exceptionHandler(Thread.currentThread(), null);
     }
   }
 
