@@ -82,7 +82,7 @@ class PlantedFaultsTest {
 
   @Test
   void tokensThatStartAgainAfterADataLoss() throws Exception {
-    plant("shareddata/Rosters", "return fenced.fence();", "return previous + 1;");
+    plant("services/keyed/StoredRoster", "Roster(lock.token(),", "Roster(token + 1,");
     assertReports(
         Rule.TOKENS_RISE,
         99,
@@ -209,7 +209,7 @@ class PlantedFaultsTest {
 
   @Test
   void healthThatIgnoresKeyedServicesAndSingletons() throws Exception {
-    plant("assembly/Monitoring", "CallProblems.of(calls, member, now())", "List.of()");
+    plant("monitoring/Monitoring", "CallProblems.of(calls, member, now())", "List.of()");
     assertReports(Rule.HEALTH_SHOWS_SERVICES, 103, run -> run.setup.backend() == Backend.NONE);
   }
 

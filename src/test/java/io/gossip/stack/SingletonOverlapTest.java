@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.LongSimulation;
 import io.gossip.bus.internal.SingletonMarker;
+import io.gossip.services.singleton.Marker;
 import io.gossip.services.singleton.OverlapEvidence.Overlap;
 import io.gossip.stack.Setup.Backend;
 import java.util.List;
@@ -82,7 +83,7 @@ class SingletonOverlapTest {
   }
 
   private static List<Long> known(AppProcess process) {
-    return process.gossip.entries().stream()
+    return process.gossip.entries(Marker.PREFIX + "job").stream()
         .flatMap(entry -> SingletonMarker.of(entry).stream())
         .flatMap(marker -> marker.evidence().overlaps().stream())
         .map(Overlap::millis)
