@@ -1,6 +1,5 @@
 package io.gossip.bus.internal;
 
-
 /**
  * The body of {@code gossip.lead}: a request to acquire, renew or release leadership.
  *
