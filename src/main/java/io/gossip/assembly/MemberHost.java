@@ -139,7 +139,7 @@ final class MemberHost implements ServiceHost {
 
   @Override
   public void write(String key, Bytes value, Consumer<@Nullable Failure> done) {
-    onPeer(peer -> peer.set(key, value), _ -> done.accept(null), done::accept);
+    onPeer(peer -> peer.set(key, value), _ -> done.accept(null), done);
   }
 
   @Override

@@ -6,15 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.bus.internal.Addresses;
 import io.gossip.client.GossipClient;
 import io.gossip.client.Leadership;
 import io.gossip.client.Mandate;
+import io.gossip.isolation.Contexts;
 import io.gossip.node.GossipVerticle;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.eventbus.ReplyException;
 import java.util.List;
 import java.util.Optional;
@@ -79,30 +79,18 @@ class LikelyLeaderTest {
   @Test
   void aCandidacyThatClosesBeforeItIsPublishedIsWithdrawn() throws Exception {
     startPeer().await(10, TimeUnit.SECONDS);
-    BlockingQueue<DeliveryContext<Object>> said = new LinkedBlockingQueue<>();
-    BlockingQueue<DeliveryContext<Object>> ended = new LinkedBlockingQueue<>();
-    vertx
-        .eventBus()
-        .addOutboundInterceptor(
-            sent -> {
-              if (sent.message().address().equals(Addresses.DEFAULT.stateSet())) {
-                said.add(sent);
-              } else {
-                if (String.valueOf(sent.message().body()).contains("ends")) {
-                  ended.add(sent);
-                }
-                sent.next();
-              }
-            });
-    Leadership leadership = stand();
-    DeliveryContext<Object> late = said.poll(20, TimeUnit.SECONDS);
-    assertNotNull(late, "it does not stand");
-    Future<Void> closed = leadership.close();
-    assertNotNull(ended.poll(10, TimeUnit.SECONDS), "it does not end");
-    late.next();
-    closed.await(10, TimeUnit.SECONDS);
-    Future<?> key = GossipClient.create(vertx).state().get("leader.cron");
-    assertThrows(ReplyException.class, () -> key.await(10, TimeUnit.SECONDS), "it still stands");
+    // Each round closes one turn later, so that some round finds the write in flight.
+    Context context = vertx.getOrCreateContext();
+    for (int turns = 0; turns < 100; turns++) {
+      Leadership leadership = stand();
+      for (int i = 0; i < turns; i++) {
+        Contexts.after(context, Future.succeededFuture()).await(10, TimeUnit.SECONDS);
+      }
+      leadership.close().await(10, TimeUnit.SECONDS);
+      Future<?> key = GossipClient.create(vertx).state().get("leader.cron");
+      assertThrows(ReplyException.class, () -> key.await(10, TimeUnit.SECONDS), "it still stands");
+    }
+    assertEquals(LIKELY, next());
   }
 
   /** Only a Vert.x instance other than the clustered one can be without the relay. */

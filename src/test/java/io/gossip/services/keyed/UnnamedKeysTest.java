@@ -156,9 +156,11 @@ class UnnamedKeysTest {
 
   private void supersedeAsRelease050() {
     long session = a.member.endpoint().status().session();
-    a.endpoint.apply(
-        "c",
-        BatchCodec.encode(new Batch(99, session, 0, 1, List.of(new KeyedMessage.Superseded()))));
+    var _ =
+        a.endpoint.apply(
+            "c",
+            BatchCodec.encode(
+                new Batch(99, session, 0, 1, List.of(new KeyedMessage.Superseded()))));
   }
 
   @Test
