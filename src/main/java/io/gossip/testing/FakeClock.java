@@ -125,7 +125,11 @@ final class FakeClock implements MemberClock {
 
   private void proceed() {
     while (holds.get() == 0) {
-      if (!advances.isEmpty() && electing.getAsBoolean()) {
+      boolean elects = !advances.isEmpty() && electing.getAsBoolean();
+      if (holds.get() > 0) {
+        return; // A job has just been elected.
+      }
+      if (elects) {
         Runnable release = hold();
         context.owner().setTimer(1, _ -> release.run());
         return;

@@ -12,6 +12,7 @@ import io.gossip.member.Member;
 import io.gossip.member.StateEntry;
 import io.gossip.member.StateVersion;
 import io.gossip.member.internal.LimitExceeded;
+import io.gossip.services.singleton.Marker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -185,7 +186,8 @@ final class FakeState {
         values.entrySet().stream().mapToInt(one -> size(one.getKey(), one.getValue())).sum();
     int count = values.size();
     for (StateEntry entry : keys.values()) {
-      if (!values.containsKey(entry.key())) {
+      // As in a real peer, singletons and jobs take no room from the application.
+      if (!values.containsKey(entry.key()) && !entry.key().startsWith(Marker.PREFIX)) {
         bytes += size(entry.key(), entry.value());
         count++;
       }

@@ -89,14 +89,15 @@ class ScheduleTest {
         () ->
             _ ->
                 Future.all(
-                    IntStream.range(0, 200)
+                    IntStream.range(0, 1_000)
                         .mapToObj(i -> gossip.schedule("report-" + i, HOUR, this::run))
                         .toList());
     await(vertx.deployVerticle(verticle, new DeploymentOptions().setInstances(8)));
     advance(1);
 
-    assertThat(hours).hasSize(200).containsOnly(1L);
-    assertThat(written).as("standby, starting and running").hasSizeLessThanOrEqualTo(3 * 200);
+    assertThat(hours).hasSize(1_000).containsOnly(1L);
+    assertThat(written).as("standby, starting and running").hasSizeLessThanOrEqualTo(3 * 1_000);
+    await(gossip.client().state().set("load", 1));
   }
 
   @Test
