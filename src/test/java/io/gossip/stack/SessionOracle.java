@@ -38,11 +38,13 @@ final class SessionOracle {
   private long visitBegan;
   private long divergedAt = Long.MIN_VALUE;
 
+  /** When a machine last lacked its data directory, which can cost a durable group its quorum. */
+  private long directoryDroppedAt = Long.MIN_VALUE;
+
   SessionOracle(Cluster cluster, boolean selfHealing) {
     this.cluster = cluster;
     this.selfHealing = selfHealing;
-    cluster.every(
-        NOTED_MILLIS / 2, () -> divergedAt = cluster.groups.diverged() ? now() : divergedAt);
+    cluster.every(NOTED_MILLIS / 2, this::noteAccidents);
     for (Rule rule : SessionChecks.RULES) {
       cluster.journal.coverage.add(
           rule,
@@ -52,6 +54,13 @@ final class SessionOracle {
                 _ -> cluster.groups.diverged() || saveMayFail(now(), now());
             default -> _ -> cluster.groups.diverged();
           });
+    }
+  }
+
+  private void noteAccidents() {
+    divergedAt = cluster.groups.diverged() ? now() : divergedAt;
+    if (cluster.machines.stream().anyMatch(each -> each.directoryDropped)) {
+      directoryDroppedAt = now();
     }
   }
 
@@ -287,7 +296,8 @@ final class SessionOracle {
   }
 
   private boolean saveMayFail(long from, long to) {
-    return !dataFaults(from - Copies.SETTLE_MILLIS, to).isEmpty();
+    long since = from - Copies.SETTLE_MILLIS;
+    return directoryDroppedAt >= since || !dataFaults(since, to).isEmpty();
   }
 
   private boolean onlyMapsAreFull(WebRequest request) {
