@@ -132,7 +132,10 @@ enum Scenario {
           accidents.cut(List.of(machine), 49_000);
           cluster.time.run(35_000);
           accidents.restart(machine, true, 60_000, same -> {});
-          cluster.time.run(15_000);
+          cluster.carts.pauseMillis = 5;
+          cluster.time.run(1_000);
+          cluster.carts.pauseMillis = 200;
+          cluster.time.run(14_000);
         }
       }),
   RESTART_AFTER_A_PARTITION_FIRST_MEETS_A_NEW_PEER(
