@@ -336,9 +336,9 @@ class PlantedFaultsTest {
   }
 
   @Test
-  void aViewThatDropsChangesOfState() throws Exception {
-    plant("assembly/ServiceView", "getOrDefault(entry.key(),", "getOrDefault(entry.peer(),");
-    assertReports(Rule.SINGLETON_RUNS, 1, run -> !run.setup.clustered());
+  void aViewThatDropsMemberEvents() throws Exception {
+    plant("assembly/ServiceView", "follower -> follower.changed(event)", "_ -> {}");
+    assertReports(Rule.ONE_INSTANCE, 1, run -> !run.setup.clustered());
   }
 
   @Test
