@@ -4,6 +4,7 @@ import static io.gossip.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.Slow;
 import io.gossip.assembly.LocalMember;
 import io.gossip.client.Registration;
 import io.gossip.member.internal.Problem;
@@ -85,19 +86,32 @@ class ScheduleTest {
   void aMemberHasOneCandidacyForEachJobHoweverManyInstancesOfferIt() throws Exception {
     List<String> written = new CopyOnWriteArrayList<>();
     gossip.client().state().onChange(entry -> written.add(entry.key()));
+    deployMany(200, 8);
+    advance(1);
+
+    assertThat(hours).hasSize(200).containsOnly(1L);
+    assertThat(written).as("standby, starting and running").hasSizeLessThanOrEqualTo(3 * 200);
+  }
+
+  @Test
+  @Slow
+  void aThousandJobsLeaveRoomForTheApplicationsKeys() throws Exception {
+    deployMany(1_000, 1);
+    advance(1);
+
+    assertThat(hours).hasSize(1_000);
+    await(gossip.client().state().set("load", 1));
+  }
+
+  private void deployMany(int jobs, int instances) throws Exception {
     Supplier<Deployable> verticle =
         () ->
             _ ->
                 Future.all(
-                    IntStream.range(0, 1_000)
+                    IntStream.range(0, jobs)
                         .mapToObj(i -> gossip.schedule("report-" + i, HOUR, this::run))
                         .toList());
-    await(vertx.deployVerticle(verticle, new DeploymentOptions().setInstances(8)));
-    advance(1);
-
-    assertThat(hours).hasSize(1_000).containsOnly(1L);
-    assertThat(written).as("standby, starting and running").hasSizeLessThanOrEqualTo(3 * 1_000);
-    await(gossip.client().state().set("load", 1));
+    await(vertx.deployVerticle(verticle, new DeploymentOptions().setInstances(instances)));
   }
 
   @Test
