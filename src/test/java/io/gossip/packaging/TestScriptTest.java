@@ -178,7 +178,7 @@ class TestScriptTest {
     String command =
         "PATH=$PWD/target/conda/bin:$PATH ./mvnw surefire:test@simulations -DfirstSeed=7"
             + option
-            + " '-Dtest=io.gossip.shareddata.raft.ATest#a'";
+            + " '-Dtest=io.gossip.raft.ATest#a'";
     String log = "target/test-logs/sim-data-Simulations.log";
     assertThat(sandbox.run(1, "deploy/test.sh --suite sim-data --seed 7"))
         .endsWith(
