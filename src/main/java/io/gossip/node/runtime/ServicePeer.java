@@ -64,10 +64,15 @@ record ServicePeer(GossipNode node, LocalMember member) implements MemberPeer {
     return node.everywhere(timeoutMillis);
   }
 
-  /** The start of a node has already waited. */
+  /**
+   * The start of a node has already waited. Otherwise this also waits for the peer's current input,
+   * because the seed search ends only with it.
+   */
   @Override
   public Future<?> catchUp() {
-    return member.joinedAsNode() ? Future.succeededFuture() : node.inStep();
+    return member.joinedAsNode()
+        ? Future.succeededFuture()
+        : node.inStep().compose(_ -> node.execute(_ -> {}));
   }
 
   @Override
