@@ -343,7 +343,11 @@ class PlantedFaultsTest {
 
   @Test
   void aJobWhoseRunEndsBeforeItsWork() throws Exception {
-    plant("assembly/LocalJob", "work.run(", "host.later(() -> ended.accept(null)); work.run(");
+    plant(
+        "assembly/LocalJob",
+        "ended) -> {",
+        "early) -> { host.later(() -> early.accept(null));"
+            + " java.util.function.Consumer<Throwable> ended = _ -> {};");
     assertReports(Rule.ONE_INSTANCE, 1, run -> run.setup.clustered());
   }
 
