@@ -353,7 +353,7 @@ public final class SimPeer {
     simulation.observers().bytesIn(simulation.now(), this, datagram.length);
     Origin origin = new Origin(from, datagram.length);
     List<GossipMessage> opened = packets.open(datagram).messages();
-    for (GossipMessage message : simulation.shared().strangers.hears(this, opened)) {
+    for (GossipMessage message : simulation.shared().vocabulary.hears(this, opened)) {
       if (path == null) {
         deliver(origin, message);
       } else {

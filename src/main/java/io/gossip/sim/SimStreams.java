@@ -8,6 +8,7 @@ import io.gossip.core.wire.StreamReader;
 import io.gossip.core.wire.WireOptions;
 import io.gossip.member.MemberAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -19,14 +20,12 @@ final class SimStreams {
   private final SimPeer peer;
   private final Simulation simulation;
   private final StreamCodec codec;
-  private final Strangers strangers;
   private final Map<Long, Consumer<byte[]>> served = new HashMap<>();
   private long lastServed;
 
   SimStreams(SimPeer peer, Simulation simulation) {
     this.peer = peer;
     this.simulation = simulation;
-    this.strangers = simulation.shared().strangers;
     this.codec = new StreamCodec(WireOptions.PLAIN, simulation.shared().recent);
   }
 
@@ -34,7 +33,7 @@ final class SimStreams {
   void open(long token, MemberAddress to, GossipMessage request) {
     boolean answered = request.answered();
     Once once = new Once(token, peer.generation(), answered);
-    byte[] bytes = codec.sealRequest(strangers.says(peer, request));
+    byte[] bytes = codec.sealRequest(simulation.shared().vocabulary.says(peer, request));
     simulation.after(TIMEOUT_MILLIS, () -> once.fail(StreamFailure.TIMEOUT));
     long deadline = simulation.now() + TIMEOUT_MILLIS;
     peer.outgoing(
@@ -102,7 +101,7 @@ final class SimStreams {
   private void serve(MemberAddress from, byte[] request, Consumer<byte[]> answer) {
     peer.incoming(
         () -> {
-          GossipMessage message = strangers.hears(peer, read(codec.requestReader(), request));
+          GossipMessage message = read(codec.requestReader(), request);
           if (message == null) {
             answer.accept(new byte[0]);
             return;
@@ -119,7 +118,7 @@ final class SimStreams {
   }
 
   void reply(long token, GossipMessage answer) {
-    byte[] bytes = codec.sealReply(strangers.says(peer, answer));
+    byte[] bytes = codec.sealReply(simulation.shared().vocabulary.says(peer, answer));
     Consumer<byte[]> asker = served.remove(token);
     peer.outgoing(
         () -> {
@@ -136,9 +135,10 @@ final class SimStreams {
     }
   }
 
-  private static GossipMessage read(StreamReader reader, byte[] bytes) {
+  private GossipMessage read(StreamReader reader, byte[] bytes) {
     try {
-      return reader.feed(bytes).orElse(null);
+      List<GossipMessage> sent = reader.feed(bytes).stream().toList();
+      return simulation.shared().vocabulary.hears(peer, sent).stream().findFirst().orElse(null);
     } catch (DecodeException e) {
       return null;
     }
@@ -165,7 +165,7 @@ final class SimStreams {
     }
 
     void succeed(byte[] answer) {
-      GossipMessage message = strangers.hears(peer, read(codec.replyReader(), answer));
+      GossipMessage message = read(codec.replyReader(), answer);
       if (message == null) {
         fail(StreamFailure.RESET);
       } else if (!over() && !silent) {

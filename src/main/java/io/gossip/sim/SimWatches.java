@@ -62,7 +62,7 @@ final class SimWatches {
     line.server = server;
     server.incoming(
         () -> {
-          simulation.shared().strangers.hears(server, hello);
+          simulation.shared().vocabulary.hears(server, List.of(hello));
           line.serverToken = server.streams().token();
           server.watches().accepted.put(line.serverToken, line);
           server

@@ -267,7 +267,7 @@ class CutTest {
       sim.startGroup(10);
       for (int i = 0; i < 5; i++) {
         SimPeer agent = sim.start("serf-" + i, SERF, sim.peer("peer-0").address().toString());
-        sim.shared().strangers.add(agent.address());
+        Strangers.of(sim).add(agent.address());
       }
       ZoneLoss loss = new ZoneLoss(seed, sim, 5);
       long millis = loss.partition();

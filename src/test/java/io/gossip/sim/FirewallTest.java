@@ -133,7 +133,7 @@ class FirewallTest {
       for (int i = 0; i < 3; i++) {
         ProtocolConfig plain = ProtocolConfig.lan().memberlistRules();
         SimPeer agent = sim.start("serf-" + i, plain, sim.peer(HOST).address().toString());
-        sim.shared().strangers.add(agent.address());
+        Strangers.of(sim).add(agent.address());
       }
       sim.runFor(20 * SECOND);
       sim.reject(HOST, peers, Rejection.RESET);

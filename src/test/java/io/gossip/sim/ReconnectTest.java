@@ -48,7 +48,7 @@ class ReconnectTest {
   void anUnrelatedAgentAtTheAddressOfAFailedMemberLearnsNothing(long seed, int size, boolean serf) {
     Simulation sim = cluster(seed, size);
     if (serf) {
-      sim.shared().strangers.add(sim.peer("peer-1").address());
+      Strangers.of(sim).add(sim.peer("peer-1").address());
       sim.runFor(30 * SECOND);
     }
     sim.crash("peer-1");
@@ -128,7 +128,7 @@ class ReconnectTest {
     // Serf pods have no monitoring connections, so each one must be found by a probe.
     for (int i = 0; i < 60; i++) {
       SimPeer pod = sim.start("pod-" + i, stable.get(0).address().toString());
-      sim.shared().strangers.add(pod.address());
+      Strangers.of(sim).add(pod.address());
       sim.runFor(50);
     }
     sim.runFor(2 * SECOND);

@@ -36,7 +36,7 @@ class RefusedPeerTest {
         Setting.change(ProtocolConfig.lan(), Map.of(Setting.MAX_MEMBERS, maxMembers));
     SimPeer server = new SimPeer(sim, name, sim.freshAddress(), config, List.of(seeds));
     if (serf) {
-      sim.shared().strangers.add(server.address());
+      Strangers.of(sim).add(server.address());
     }
     server.start();
     sim.runFor(SECOND);

@@ -85,14 +85,14 @@ class ResponsivenessTest {
   void serfMemberIsProbedWithOrdinaryPings() {
     Simulation sim = new Simulation(1, ProtocolConfig.lan(), Conditions.LAN);
     String seed = sim.start("peer-0").address().toString();
-    sim.shared().strangers.add(sim.start("serf", seed).address());
+    Strangers.of(sim).add(sim.start("serf", seed).address());
     assertTrue(sim.runUntilAgreed(60 * SECOND) >= 0);
     Sender sender = new Sender(sim, "serf");
     sim.runFor(10 * SECOND);
     assertEquals(Set.of(), sender.everUnresponsive);
     sim.pause("serf", 2 * SECOND);
     sender.expectWithin(800, "serf");
-    assertEquals(List.of(), sim.shared().strangers.complaints());
+    assertEquals(List.of(), Strangers.of(sim).complaints());
   }
 
   @Test

@@ -37,7 +37,7 @@ class RestartEventsTest {
       SimPeer peer =
           name.equals("a") ? sim.start(name) : sim.start(name, sim.peer("a").address().toString());
       if (agents.contains(name)) {
-        sim.shared().strangers.add(peer.address());
+        Strangers.of(sim).add(peer.address());
       }
     }
     sim.runFor(40_000 + seed * 137L);
@@ -73,7 +73,7 @@ class RestartEventsTest {
             scenario + ", at " + observer);
       }
     }
-    assertEquals(List.of(), sim.shared().strangers.complaints());
+    assertEquals(List.of(), Strangers.of(sim).complaints());
     since = sim.now();
   }
 

@@ -38,7 +38,7 @@ class SignedMembersTest {
       String name = "peer-" + i;
       sim.start(name, i == 0 ? new String[0] : new String[] {address(0)});
       if (plain.test(name)) {
-        sim.shared().strangers.add(sim.peer(name).address());
+        Strangers.of(sim).add(sim.peer(name).address());
       }
     }
     assertTrue(sim.runUntilAgreed(60 * SECOND) >= 0, "did not form");
@@ -92,7 +92,7 @@ class SignedMembersTest {
       sim.runFor(20 * SECOND);
       sim.restartElsewhere(name, seed % 2 == 0);
       if (peer < 3) {
-        sim.shared().strangers.add(sim.peer(name).address());
+        Strangers.of(sim).add(sim.peer(name).address());
       }
       assertAllSee(name, "");
       sim.setTags(name, Map.of("role", "second"));

@@ -118,7 +118,7 @@ class SignedStateTest {
     form(seed, seed % 2 == 0 ? PEERS : 5, Conditions.LAN.withLoss(0.1));
     if (seed % 4 == 1) {
       List.of(8, 9, 10, 11)
-          .forEach(i -> sim.shared().strangers.addEarlier(sim.peer("peer-" + i).address()));
+          .forEach(i -> Strangers.of(sim).addEarlier(sim.peer("peer-" + i).address()));
     }
     Random random = new Random(seed);
     List<String> apart = new ArrayList<>();

@@ -219,7 +219,7 @@ class SilentHostTest {
             SimPeer other =
                 sim.start("peer-" + i, withSerf ? LAN.memberlistRules() : SHUFFLED, first);
             if (withSerf) {
-              sim.shared().strangers.add(other.address());
+              Strangers.of(sim).add(other.address());
             }
           }
           assertThat(sim.runUntilAgreed(120_000)).as("seed %d", seed).isNotNegative();

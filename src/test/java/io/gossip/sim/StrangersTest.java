@@ -57,7 +57,7 @@ class StrangersTest {
     strangers.add(name);
     SimPeer peer = sim.start(name, seed);
     // Nothing has left it yet: a seed is looked up first.
-    sim.shared().strangers.add(peer.address());
+    Strangers.of(sim).add(peer.address());
     return peer;
   }
 
@@ -101,7 +101,7 @@ class StrangersTest {
     sim.crash("ours-4");
     sim.crash("theirs-4");
     assertTrue(sim.runUntilAgreed(60 * SECOND) >= 0, "the dead are noticed");
-    assertEquals(List.of(), sim.shared().strangers.complaints());
+    assertEquals(List.of(), Strangers.of(sim).complaints());
   }
 
   private static void event(Simulation sim, String by) {
@@ -127,7 +127,7 @@ class StrangersTest {
               if (part.message() instanceof Ping ping && !strangers.contains(peer.name())) {
                 boolean named = !ping.source().equals(Source.NONE);
                 sourcesTo.computeIfAbsent(named, any -> new HashSet<>());
-                sourcesTo.get(named).add(sim.shared().strangers.at(to));
+                sourcesTo.get(named).add(Strangers.of(sim).at(to));
               }
             }
           }
@@ -146,7 +146,7 @@ class StrangersTest {
     sim.runFor(30 * SECOND);
     SimPeer turned = sim.peer("peer-4");
     sim.crash("peer-4");
-    sim.shared().strangers.add(turned.address());
+    Strangers.of(sim).add(turned.address());
     Map<MemberAddress, Long> told = new HashMap<>();
     Set<String> late = new HashSet<>();
     sim.watch(
@@ -173,10 +173,10 @@ class StrangersTest {
     assertEquals(Set.of(), late);
     assertEquals(9, told.size(), "everybody has heard from it");
     assertTrue(sim.agreed());
-    int before = sim.shared().strangers.complaints().size();
+    int before = Strangers.of(sim).complaints().size();
     sim.setTags("peer-1", Map.of("round", "last"));
     sim.runFor(30 * SECOND);
-    assertEquals(before, sim.shared().strangers.complaints().size());
+    assertEquals(before, Strangers.of(sim).complaints().size());
     assertEquals(Map.of("round", "last"), turned.member("peer-1").tags());
   }
 
@@ -213,7 +213,7 @@ class StrangersTest {
         assertEquals("19", peer.state().get("ours-1", "round"), peer.name());
       }
     }
-    assertEquals(List.of(), sim.shared().strangers.complaints());
+    assertEquals(List.of(), Strangers.of(sim).complaints());
   }
 
   /** Whoever joins holds the rest for ours on another's word: what is ours goes inside pings. */

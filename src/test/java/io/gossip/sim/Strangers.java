@@ -27,11 +27,19 @@ import java.util.Set;
  * Simulated peers that know nothing of {@code _g}, as Serf and memberlist: they neither say nor
  * read it, drop it when they pass a claim on, and complain of message types that they do not know.
  */
-final class Strangers {
+final class Strangers implements Vocabulary {
   private final MessageCodec codec = new MessageCodec();
   private final Set<MemberAddress> addresses = new HashSet<>();
   private final Set<MemberAddress> earlier = new HashSet<>();
   private final List<String> complaints = new ArrayList<>();
+
+  /** Returns the strangers of a simulation, which has none at first. */
+  static Strangers of(Simulation simulation) {
+    if (!(simulation.shared().vocabulary instanceof Strangers)) {
+      simulation.shared().vocabulary = new Strangers();
+    }
+    return (Strangers) simulation.shared().vocabulary;
+  }
 
   /** Whoever listens at an address is a stranger from now on. */
   void add(MemberAddress address) {
@@ -53,29 +61,27 @@ final class Strangers {
   }
 
   /** What a peer really says when it means to say this. */
-  List<Encoded> says(SimPeer peer, List<Encoded> parts) {
+  @Override
+  public List<Encoded> says(SimPeer peer, List<Encoded> parts) {
     return at(peer.address())
         ? parts.stream().map(part -> codec.encode(bare(part.message()))).toList()
         : parts;
   }
 
-  GossipMessage says(SimPeer peer, GossipMessage message) {
+  @Override
+  public GossipMessage says(SimPeer peer, GossipMessage message) {
     return at(peer.address()) ? bare(message) : message;
   }
 
   /** What of these messages a peer understands. */
-  List<GossipMessage> hears(SimPeer peer, List<GossipMessage> messages) {
+  @Override
+  public List<GossipMessage> hears(SimPeer peer, List<GossipMessage> messages) {
     if (earlier.contains(peer.address())) {
       return messages.stream().map(this::unsigned).toList();
     }
     return at(peer.address())
         ? messages.stream().filter(message -> known(peer, message)).map(Strangers::bare).toList()
         : messages;
-  }
-
-  /** The same of the request or answer of a stream; {@code null} if it does not. */
-  GossipMessage hears(SimPeer peer, GossipMessage message) {
-    return message == null ? null : hears(peer, List.of(message)).stream().findFirst().orElse(null);
   }
 
   private boolean known(SimPeer peer, GossipMessage message) {
