@@ -31,23 +31,23 @@ class ForgersTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
   void forgersHaveNoEffect(int seed) {
-    assertEquals(Map.of(), achieved(seed, true, Forger::strike));
-    assertFalse(achieved(seed, false, Forger::strike).isEmpty(), "without signatures");
+    assertEquals(Map.of(), achieved(seed, true, Impersonator::strike));
+    assertFalse(achieved(seed, false, Impersonator::strike).isEmpty(), "without signatures");
   }
 
   /** Leaves, moves and tags in the name of members. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
   void noMemberCanBeImpersonated(int seed) {
-    assertEquals(Map.of(), achieved(seed, true, Forger::impersonate));
-    Set<String> unsigned = achieved(seed, false, Forger::impersonate).keySet();
+    assertEquals(Map.of(), achieved(seed, true, Impersonator::impersonate));
+    Set<String> unsigned = achieved(seed, false, Impersonator::impersonate).keySet();
     assertTrue(unsigned.stream().anyMatch(what -> what.contains("tags")), unsigned.toString());
     assertTrue(unsigned.stream().anyMatch(what -> what.contains("LEFT")), unsigned.toString());
   }
 
   /** The forgeries that peers accepted at least briefly, with their counts. */
   private static Map<String, Integer> achieved(
-      int seed, boolean signed, BiConsumer<Forger, List<SimPeer>> strike) {
+      int seed, boolean signed, BiConsumer<Impersonator, List<SimPeer>> strike) {
     Simulation sim = new Simulation(seed, ProtocolConfig.lan(), Conditions.LAN);
     sim.signed(name -> signed);
     sim.startGroup(PEERS);
@@ -55,7 +55,7 @@ class ForgersTest {
     sim.runFor(5 * SECOND);
     final long before = sim.now();
     for (int i = 0; i < 3; i++) {
-      Forger forger = new Forger(sim, sim.freshAddress());
+      Impersonator forger = new Impersonator(sim, sim.freshAddress());
       for (int strikes = 0; strikes < 400; strikes++) {
         sim.after(50L * strikes, () -> strike.accept(forger, List.copyOf(sim.peers())));
       }

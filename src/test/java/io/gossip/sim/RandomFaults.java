@@ -243,7 +243,7 @@ final class RandomFaults {
       rough = true;
       notary.touchAll();
     }
-    Forger forger = new Forger(sim, sim.freshAddress());
+    Impersonator forger = new Impersonator(sim, sim.freshAddress());
     for (int i = 0; i < 20; i++) {
       sim.after(random.nextInt(10_000), () -> forger.strike(new ArrayList<>(sim.peers())));
       if (allSign) {

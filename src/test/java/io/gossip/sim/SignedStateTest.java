@@ -102,7 +102,7 @@ class SignedStateTest {
               });
     }
     for (int i = 0; i < 3; i++) {
-      Forger forger = new Forger(sim, sim.freshAddress());
+      Impersonator forger = new Impersonator(sim, sim.freshAddress());
       for (int strikes = 0; strikes < 400; strikes++) {
         sim.after(50L * strikes, () -> forger.write(List.copyOf(sim.peers())));
       }
