@@ -36,10 +36,9 @@ public final class NodeState {
    * @param values one or more non-empty values; UTF-8 encoded JSON, except for keys that start with
    *     {@link StateEntry#CLUSTER}, which are not published on the event bus
    */
-  public Future<StateChange> setAll(Map<String, Bytes> values) {
+  public Future<StateVersion> setAll(Map<String, Bytes> values) {
     Map<String, Bytes> written = Map.copyOf(values);
-    return write(running -> setAll(running, written))
-        .map(version -> new StateChange(this, version));
+    return write(running -> setAll(running, written));
   }
 
   private static StateVersion setAll(RunningPeer running, Map<String, Bytes> values) {
@@ -66,7 +65,7 @@ public final class NodeState {
    * that join in the meantime are included. Members that fail or leave, and members without shared
    * state such as Serf agents, are ignored.
    *
-   * @param version the version of a {@link StateChange} or {@link StateEntry}
+   * @param version the result of {@link #setAll(Map)}, or the version of a {@link StateEntry}
    * @param millis the timeout in milliseconds, at least 1
    * @return the names of the members that did not confirm in time; empty if all confirmed
    */

@@ -16,6 +16,7 @@ import io.gossip.node.runtime.DeployedPeer;
 import io.gossip.node.runtime.ExtendedPeer;
 import io.gossip.node.runtime.GossipNode;
 import io.gossip.node.runtime.NodeListener;
+import io.gossip.node.runtime.NodeState;
 import io.gossip.node.runtime.SharedDataAdmin;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -171,10 +172,10 @@ public final class InnerPeer {
    * {@code confirmMillis}.
    */
   public Future<Void> write(Map<String, Bytes> values) {
-    return peer.node()
-        .state()
+    NodeState state = peer.node().state();
+    return state
         .setAll(values)
-        .compose(change -> change.everywhere(options.getConfirmMillis()))
+        .compose(version -> state.confirmed(version, options.getConfirmMillis()))
         .onSuccess(
             missing -> {
               if (!missing.isEmpty()) {

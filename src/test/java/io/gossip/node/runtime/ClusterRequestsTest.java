@@ -8,6 +8,7 @@ import io.gossip.Slow;
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.member.Bytes;
 import io.gossip.member.MemberState;
+import io.gossip.member.StateVersion;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
 import io.vertx.core.Future;
@@ -132,8 +133,8 @@ class ClusterRequestsTest {
 
   private static void publish(GossipVerticle peer, String key, String value) throws Exception {
     NodeState state = LoopbackPeers.nodeOf(peer).state();
-    StateChange change = await(state.setAll(Map.of(key, Bytes.ofText(value))));
-    assertEquals(List.of(), await(state.confirmed(change.version(), 15_000)));
+    StateVersion version = await(state.setAll(Map.of(key, Bytes.ofText(value))));
+    assertEquals(List.of(), await(state.confirmed(version, 15_000)));
   }
 
   private static JsonObject description() {

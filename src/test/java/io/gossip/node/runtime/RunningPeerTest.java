@@ -64,11 +64,13 @@ class RunningPeerTest {
   void membersThatDoNotConfirmAreListedOnceAndInOrder() throws Exception {
     GossipNode node = manual.start("c", "b");
     await(node.setTags(Map.of("role", "web")));
-    StateChange change = await(node.state().setAll(Map.of("k", ONE)));
-    List<Future<List<String>>> missing = List.of(node.everywhere(100), change.everywhere(1));
+    StateVersion version = await(node.state().setAll(Map.of("k", ONE)));
+    List<Future<List<String>>> missing =
+        List.of(node.everywhere(100), node.state().confirmed(version, 1));
     manual.advance(1_000);
     assertThat(missing).extracting(Future::result).containsOnly(List.of("b", "c"));
-    assertThatThrownBy(() -> change.everywhere(0)).hasMessage("millis must be at least 1, was 0");
+    assertThatThrownBy(() -> node.state().confirmed(version, 0))
+        .hasMessage("millis must be at least 1, was 0");
   }
 
   @Test

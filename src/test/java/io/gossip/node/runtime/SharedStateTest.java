@@ -16,6 +16,7 @@ import io.gossip.client.StateClient;
 import io.gossip.member.Bytes;
 import io.gossip.member.HostAndPort;
 import io.gossip.member.StateEntry;
+import io.gossip.member.StateVersion;
 import io.gossip.node.GossipVerticle;
 import io.gossip.node.LoopbackPeers;
 import io.gossip.node.Waiting;
@@ -141,14 +142,15 @@ class SharedStateTest {
     Bytes large = Bytes.wrap(new byte[60_000]);
     for (Map<String, Bytes> values :
         List.of(Map.of("k", one, "l", one), Map.of("vertx.x", large, "vertx.y", large))) {
-      StateChange change = await(LoopbackPeers.nodeOf(group.get(0)).state().setAll(values));
-      assertEquals(List.of(), await(change.everywhere()));
+      NodeState state = LoopbackPeers.nodeOf(group.get(0)).state();
+      StateVersion version = await(state.setAll(values));
+      assertEquals(List.of(), await(state.confirmed(version, 5_000)));
       for (GossipVerticle peer : group) {
         for (Map.Entry<String, Bytes> each : values.entrySet()) {
           StateEntry held =
               await(LoopbackPeers.nodeOf(peer).state().get("a", each.getKey())).orElseThrow();
           assertEquals(each.getValue(), held.value());
-          assertEquals(change.version(), held.version());
+          assertEquals(version, held.version());
         }
       }
     }
