@@ -3,7 +3,6 @@ package io.gossip.assembly;
 import io.gossip.services.keyed.Conditions;
 import io.gossip.services.keyed.KeyedEndpoint;
 import io.gossip.services.keyed.KeyedMember;
-import io.gossip.services.keyed.Settings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.NullMarked;
 public record KeyedStats(
     String service,
     String state,
-    boolean exclusive,
     long token,
     int activeKeys,
     int maxActiveKeys,
@@ -46,14 +44,12 @@ public record KeyedStats(
   /** Takes a snapshot, on the endpoint's thread. */
   public static KeyedStats of(String service, KeyedMember member) {
     KeyedEndpoint endpoint = member.endpoint();
-    Settings settings = member.settings();
     return new KeyedStats(
         service,
         endpoint.status().phase().name().toLowerCase(Locale.ROOT),
-        settings.exclusive(),
         endpoint.token(),
         endpoint.activeKeys(),
-        settings.maxActiveKeys(),
+        member.settings().maxActiveKeys(),
         endpoint.waitingRequests(),
         endpoint.pendingRequests(),
         endpoint.servers(),

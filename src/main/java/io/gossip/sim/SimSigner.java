@@ -20,10 +20,9 @@ final class SimSigner implements Signer {
   private final Bytes key;
   private final byte[] secret;
 
-  /** All key pairs of a simulation, and how often signatures were made and checked. */
+  /** All key pairs of a simulation, and how often signatures were checked. */
   static final class Ledger {
     private final Map<Bytes, byte[]> secrets = new HashMap<>();
-    private long signed;
     private long checked;
 
     SimSigner signer(Random random) {
@@ -32,10 +31,6 @@ final class SimSigner implements Signer {
       Bytes key = Bytes.copyOf(hash(secret, new byte[0]), 0, KEY_BYTES);
       secrets.put(key, secret);
       return new SimSigner(this, key, secret);
-    }
-
-    long signed() {
-      return signed;
     }
 
     long checked() {
@@ -56,7 +51,6 @@ final class SimSigner implements Signer {
 
   @Override
   public Bytes sign(byte[] text) {
-    ledger.signed++;
     return Bytes.wrap(hash(secret, text));
   }
 

@@ -59,11 +59,6 @@ public final class Traffic {
     return packetBytes;
   }
 
-  /** Payload of all streams. */
-  public long streamBytes() {
-    return streamBytes;
-  }
-
   /** Payload of datagrams and streams. */
   public long bytes() {
     return packetBytes + streamBytes;

@@ -35,7 +35,6 @@ class BatchTest {
 
   private static void assertKept(int rows, Batch batch) {
     assertEquals(rows, batch.rows());
-    assertEquals(rows == 0, batch.isEmpty());
     JsonObject written = new JsonObject(BatchJson.encode(batch).encode());
     assertEquals(batch, BatchJson.decode(written));
   }

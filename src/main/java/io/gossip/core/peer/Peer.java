@@ -309,12 +309,7 @@ public final class Peer {
     return watches;
   }
 
-  /** A stream that we opened came to nothing. */
-  public void streamFailed(long now, long token, StreamFailure why, PeerEffects out) {
-    streamFailed(now, token, why, "", out);
-  }
-
-  /** The same with an explanation for operators, which may be empty. */
+  /** Reports that an outgoing stream has failed. The detail is for operators and may be empty. */
   public void streamFailed(
       long now, long token, StreamFailure why, String detail, PeerEffects out) {
     inputs.run(

@@ -260,11 +260,7 @@ public final class Swim {
     after(now, out);
   }
 
-  public void streamFailed(long now, long token, StreamFailure why, Effects out) {
-    streamFailed(now, token, why, "", out);
-  }
-
-  /** The same with an explanation for operators, which may be empty. */
+  /** Reports that an outgoing stream has failed. The detail is for operators and may be empty. */
   public void streamFailed(long now, long token, StreamFailure why, String detail, Effects out) {
     rules.client().failed(now, token, why, detail, out);
     after(now, out);

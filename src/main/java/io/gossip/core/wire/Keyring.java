@@ -22,11 +22,6 @@ public final class Keyring {
 
   private record Key(Bytes raw, SecretKey secret) {}
 
-  /** A keyring without keys: nothing is encrypted until one is added. */
-  public static Keyring empty() {
-    return new Keyring(false);
-  }
-
   /** Encryption is off for good: this keyring takes no keys. */
   public static Keyring off() {
     return new Keyring(true);

@@ -8,11 +8,6 @@ import java.util.List;
  * messages, from the outside in. Owned by one event loop.
  */
 public final class PacketCodec {
-  /** What a packet of several parts costs beside them. */
-  public static final int COMPOUND_OVERHEAD = 2;
-
-  /** What each part of a packet of several parts costs beside its bytes. */
-  public static final int PART_OVERHEAD = 2;
 
   /** Enough for every packet that keeps the budget. */
   private static final int SCRATCH_BYTES = 1_536;

@@ -7,9 +7,6 @@ record WireLayers(
     Compression compression,
     Encryption encryption,
     RecentMessages recent) {
-  static WireLayers of(WireOptions options) {
-    return of(options, RecentMessages.NONE);
-  }
 
   static WireLayers of(WireOptions options, RecentMessages recent) {
     return new WireLayers(

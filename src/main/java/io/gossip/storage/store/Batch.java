@@ -57,10 +57,6 @@ public record Batch(
     return new Batch(Optional.of(identity), List.of(), List.of());
   }
 
-  public boolean isEmpty() {
-    return rows() == 0;
-  }
-
   public int rows() {
     int known = (identity.isPresent() ? 1 : 0) + peers.size() + state.size();
     return known + events.size() + disagreements.size() + notes.size();

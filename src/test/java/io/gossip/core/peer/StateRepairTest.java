@@ -111,7 +111,7 @@ class StateRepairTest {
   @Test
   void aStreamThatFailsLetsTheNextBeTried() {
     told(new StateSummary(1));
-    peer.streamFailed(now, tokens.get(0), StreamFailure.TIMEOUT, out);
+    peer.streamFailed(now, tokens.get(0), StreamFailure.TIMEOUT, "", out);
     told(new StateSummary(1));
     assertEquals(2, asked.size());
   }

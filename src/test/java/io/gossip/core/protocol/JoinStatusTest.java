@@ -49,7 +49,8 @@ class JoinStatusTest {
       case "listed" -> driver.respond(memberList(peerNode("self", OWN)));
       case "error" -> driver.respond(new ErrorReply("busy"));
       default ->
-          swim.streamFailed(driver.now, driver.lastStream().token(), StreamFailure.TIMEOUT, out);
+          swim.streamFailed(
+              driver.now, driver.lastStream().token(), StreamFailure.TIMEOUT, "", out);
     }
     assertEquals(List.of(), swim.awaitedSeeds());
   }

@@ -64,7 +64,7 @@ class PeerStatusTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void tcpIsReportedAsBlockedIfOnlyUdpRespondsUnlessThisPeerStalls(boolean stalls) {
-    swim.streamFailed(driver.now, swim.join(FIRST, out), StreamFailure.TIMEOUT, out);
+    swim.streamFailed(driver.now, swim.join(FIRST, out), StreamFailure.TIMEOUT, "", out);
     for (int i = 0; i < 20; i++) {
       if (stalls) {
         swim.lagged(driver.now, 900, out);

@@ -238,7 +238,7 @@ class SwimTest {
   void aLeaveEndsWhenTheGroupDoesNotAnswer() {
     long token = swim.join(Fixture.FIRST, out);
     swim.leave(now, out);
-    swim.streamFailed(now, token, StreamFailure.REFUSED, out);
+    swim.streamFailed(now, token, StreamFailure.REFUSED, "", out);
     assertEquals(1, out.leavesEnded);
   }
 

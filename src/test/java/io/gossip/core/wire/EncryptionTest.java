@@ -88,7 +88,7 @@ class EncryptionTest {
 
   @Test
   void theKeyringFollowsMemberlistsRules() {
-    Keyring keyring = Keyring.empty();
+    Keyring keyring = Keyring.of(List.of());
     keyring.add(A);
     keyring.add(B);
     keyring.add(A);
@@ -107,7 +107,7 @@ class EncryptionTest {
   void keysHaveOneOfThreeSizes() {
     for (int size = 0; size < 40; size++) {
       Bytes key = Bytes.wrap(new byte[size]);
-      Keyring keyring = Keyring.empty();
+      Keyring keyring = Keyring.of(List.of());
       if (size == 16 || size == 24 || size == 32) {
         keyring.add(key);
         assertEquals(List.of(key), keyring.keys());

@@ -10,7 +10,7 @@ final class PacketProperty {
   private final MessageCodec encoder = new MessageCodec();
 
   PacketProperty(WireOptions options) {
-    this.layers = WireLayers.of(options);
+    this.layers = WireLayers.of(options, RecentMessages.NONE);
     this.codec = new PacketCodec(options);
   }
 

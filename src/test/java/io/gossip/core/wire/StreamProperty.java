@@ -14,7 +14,7 @@ final class StreamProperty {
   private final StreamCodec codec;
 
   StreamProperty(WireOptions options) {
-    this.layers = WireLayers.of(options);
+    this.layers = WireLayers.of(options, RecentMessages.NONE);
     this.codec = new StreamCodec(options);
   }
 

@@ -4,7 +4,6 @@ import static io.gossip.shareddata.raft.SimulatedCluster.INCREMENT;
 import static io.gossip.shareddata.raft.SimulatedCluster.onKey;
 import static io.gossip.shareddata.raft.SimulatedCluster.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -78,7 +77,6 @@ class StatusTest {
     assertEquals(
         new ReplicaStatus(stalled.id, true, State.UNRESPONSIVE, OptionalLong.of(7)),
         status(leader, stalled));
-    assertFalse(status(leader, stalled).votes());
     assertEquals(OptionalLong.of(0), status(leader, nodes.get(2)).lag());
     assertEquals(OptionalLong.empty(), status(nodes.get(2), stalled).lag());
 

@@ -149,10 +149,6 @@ public final class Requests {
   private long unconfirmedBytes;
   private long lastUnconfirmed;
 
-  Requests(String self, Limits limits) {
-    this(self, limits, 0);
-  }
-
   /** Numbers calls from above {@code last}. */
   public Requests(String self, Limits limits, long last) {
     this.last = last;

@@ -19,9 +19,4 @@ public record ReplicaStatus(String node, boolean voter, State state, OptionalLon
     UNRESPONSIVE,
     UNREACHABLE
   }
-
-  /** Whether it can currently contribute to a majority. */
-  public boolean votes() {
-    return voter && state != State.UNRESPONSIVE && state != State.UNREACHABLE;
-  }
 }

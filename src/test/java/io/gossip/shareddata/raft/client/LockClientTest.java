@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class LockClientTest {
   private final VirtualTime time = new VirtualTime(0);
-  private final Requests requests = new Requests("a", SimulatedNodes.LIMITS);
+  private final Requests requests = new Requests("a", SimulatedNodes.LIMITS, 0);
   private final DataStateMachine state = new DataStateMachine(1, granted -> {});
   private final Deque<Operation> inTransit = new ArrayDeque<>();
   private final LockClient locks = new LockClient(new Timers(), this::ask, requests);

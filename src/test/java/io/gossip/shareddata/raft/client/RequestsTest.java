@@ -19,7 +19,7 @@ class RequestsTest {
   /** A sole voter answers itself before the next call is sent. */
   @Test
   void aCallThatIsAnsweredDuringAResendIsNotSentAgain() {
-    Requests requests = new Requests("a", SimulatedNodes.LIMITS);
+    Requests requests = new Requests("a", SimulatedNodes.LIMITS, 0);
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       outcomes.add(requests.add(Operation.of(Kind.COUNT, "counter", Bytes.EMPTY), 0, 1_000));
@@ -42,7 +42,7 @@ class RequestsTest {
 
   @Test
   void onlyOvertakenCallsAndAFewProbesAreRetried() {
-    Requests requests = new Requests("a", SimulatedNodes.LIMITS);
+    Requests requests = new Requests("a", SimulatedNodes.LIMITS, 0);
     for (int i = 0; i < 20; i++) {
       ignore(requests.add(SimulatedCluster.INCREMENT, 0, 10_000));
     }
@@ -59,7 +59,7 @@ class RequestsTest {
 
   @Test
   void aCallThatOvertakesAWriteDoesNotEndItsWait() {
-    Requests requests = new Requests("a", SimulatedNodes.LIMITS);
+    Requests requests = new Requests("a", SimulatedNodes.LIMITS, 0);
     ignore(requests.add(SimulatedCluster.INCREMENT, 100, 10_000));
     ignore(requests.add(Operation.of(Kind.COUNT, "counter", Bytes.EMPTY), 200, 10_000));
     requests.advance(200, operation -> true);
@@ -73,7 +73,7 @@ class RequestsTest {
 
   @Test
   void answeredLockCallsHideNoWaitingWrite() {
-    Requests requests = new Requests("a", SimulatedNodes.LIMITS);
+    Requests requests = new Requests("a", SimulatedNodes.LIMITS, 0);
     Operation lock = Operation.of(Kind.HOLDER, "lock", Bytes.EMPTY);
     ignore(requests.add(SimulatedCluster.INCREMENT, 100, 10_000));
     ignore(requests.add(lock, 200, 10_000));
@@ -91,7 +91,7 @@ class RequestsTest {
    */
   @Test
   void anyAnswerEndsTheWaitOfALockCallThatHasTimedOut() {
-    Requests requests = new Requests("a", SimulatedNodes.LIMITS);
+    Requests requests = new Requests("a", SimulatedNodes.LIMITS, 0);
     ignore(requests.add(Operation.of(Kind.HOLDER, "lock", Bytes.EMPTY), 0, 10_000));
     requests.expire(10_000, () -> "no answer");
     ignore(requests.add(SimulatedCluster.INCREMENT, 10_000, 10_000));
