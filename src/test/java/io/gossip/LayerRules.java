@@ -48,7 +48,8 @@ abstract class LayerRules {
           services.keyed: services.calls services member
           services.singleton: services.calls services member
           services.jobs: services.singleton services.calls services member
-          shareddata.raft: member
+          shareddata.sessions.format: member
+          shareddata.raft: shareddata.sessions.format member
           sim: core.peer core.serf core.state core.protocol core.wire core.message member
           isolation: vertx services member
           config.input: vertx member
@@ -69,9 +70,9 @@ abstract class LayerRules {
           config: vertx web storage node config.input member
           config.member: vertx agreement config web storage node config.input services.keyed member
           shareddata.encoding: vertx member
-          shareddata: vertx shareddata.encoding config.member agreement config storage node assembly monitoring bus config.input shareddata.raft services.singleton services.keyed services.calls services member
-          shareddata.sessions: vertx shareddata.encoding assembly member
-          testing: vertx shareddata.encoding agreement client assembly monitoring bus core.crdt services.jobs services.singleton services.keyed services member
+          shareddata.sessions: vertx shareddata.sessions.format shareddata.encoding assembly member
+          shareddata: vertx shareddata.sessions shareddata.sessions.format shareddata.encoding config.member agreement config storage node assembly monitoring bus config.input shareddata.raft services.singleton services.keyed services.calls services member
+          testing: vertx shareddata.sessions shareddata.encoding agreement client assembly monitoring bus core.crdt services.jobs services.singleton services.keyed services member
           integration: vertx client monitoring.metrics bus config.input member
           integration.cluster: vertx shareddata config.member agreement composition web storage node assembly monitoring bus config.input services.singleton services.keyed services.calls services member
           app: vertx shareddata.sessions shareddata config.member agreement config composition web client storage node assembly monitoring bus config.input services.jobs services member

@@ -22,6 +22,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.SharedData;
 import io.vertx.ext.auth.User;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.handler.SessionHandler;
 import io.vertx.ext.web.sstore.SessionStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -227,15 +228,27 @@ public final class Gossip {
   }
 
   /**
-   * Returns a store that keeps the sessions of Vert.x Web in the {@link #sharedData}:
+   * Returns a handler that keeps the sessions of Vert.x Web in the {@link #sharedData}:
    *
    * <pre>{@code
-   * router.route().handler(SessionHandler.create(gossip.sessionStore()));
+   * router.route().handler(gossip.sessionHandler());
    * }</pre>
    *
-   * <p>The next request sees a change on any member. Concurrent changes of different keys are
+   * <p>The next request sees every change on any member. Concurrent changes of different keys are
    * merged, and the second change of one key fails its save. A session expires at most a tenth of
    * its timeout late.
+   *
+   * @throws IllegalStateException if this share is closed, or if the member has no shared data
+   * @since 0.10.0
+   */
+  public SessionHandler sessionHandler() {
+    return SharedSessionStore.createHandler(vertx, share.member().data());
+  }
+
+  /**
+   * Returns the store of the {@link #sessionHandler}. It also works with {@code
+   * SessionHandler.create}, but a request that follows a change within milliseconds can then miss
+   * it, unless that change was a login or was flushed.
    *
    * @throws IllegalStateException if this share is closed, or if the member has no shared data
    * @since 0.9.0

@@ -1,6 +1,6 @@
 package io.gossip.shareddata;
 
-import io.gossip.assembly.MemberData;
+import io.gossip.assembly.MemberCalls;
 import io.gossip.assembly.ServiceData;
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.Agreement;
@@ -17,6 +17,7 @@ import io.gossip.shareddata.replicated.RaftHost;
 import io.gossip.shareddata.replicated.RaftPeer;
 import io.gossip.shareddata.replicated.RaftRefusals;
 import io.gossip.shareddata.replicated.RaftRole;
+import io.gossip.shareddata.sessions.SessionHost;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * clock only through a {@link RaftPeer}, so that the simulation runs it too. Thread-safe unless a
  * method says otherwise.
  */
-public final class DataNode implements MemberData {
+public final class DataNode implements SessionHost.Source {
   /** The limit for a custom agreement to leave, and the margin on top of Raft's own limit. */
   static final long LEAVE_MILLIS = 3_000;
 
@@ -52,6 +53,7 @@ public final class DataNode implements MemberData {
   private final @Nullable String raftRemedy;
   private final Backend backend;
   private final ServiceData services;
+  private final NodeSessions sessions;
   private volatile String id = "";
   private volatile Runnable withdrawReports = () -> {};
   private volatile Runnable withdrawReadiness = () -> {};
@@ -91,6 +93,7 @@ public final class DataNode implements MemberData {
           new RaftBackend(new RaftAgreement(promises, host, options.getHandoverMillis()), host);
     }
     this.services = new ServiceData(mandates, backend);
+    this.sessions = new NodeSessions(this, backend.agreement(), calls, nodes);
     monitoring.expectedNodes(options.getExpectNodes());
   }
 
@@ -99,9 +102,10 @@ public final class DataNode implements MemberData {
    *
    * @return fails if another running node uses a copy of the data directory
    */
-  public Future<Void> join(String run) {
+  public Future<Void> join(String run, MemberCalls members) {
     id = VertxNode.id(peer.name(), run);
     nodes.joined(peer.name(), id);
+    sessions.joined(peer.name(), members);
     return role.joined(id).onSuccess(_ -> withdrawReports = role.report(calls, monitoring));
   }
 
@@ -255,6 +259,11 @@ public final class DataNode implements MemberData {
    */
   public @Nullable Agreement agreement() {
     return backend.agreement();
+  }
+
+  @Override
+  public SessionHost sessions() {
+    return sessions;
   }
 
   public ServiceData services() {

@@ -16,6 +16,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,7 @@ public final class PeerData {
 
   private Future<Void> join(InnerPeer peer) {
     member.joinedAsNode(true);
-    return node.join(peer.node().run())
+    return node.join(peer.node().run(), Objects.requireNonNull(member.calls()))
         .onSuccess(
             joined -> {
               peer.sharedDataHandler(node::status);

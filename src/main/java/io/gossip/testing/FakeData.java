@@ -2,7 +2,6 @@ package io.gossip.testing;
 
 import io.gossip.assembly.LocalJobs;
 import io.gossip.assembly.LocalMember;
-import io.gossip.assembly.MemberData;
 import io.gossip.assembly.ServiceData;
 import io.gossip.bus.internal.SingletonMarker;
 import io.gossip.integration.cluster.Agreement;
@@ -14,6 +13,8 @@ import io.gossip.services.singleton.MandateService;
 import io.gossip.services.singleton.Marker;
 import io.gossip.shareddata.encoding.LengthLimit;
 import io.gossip.shareddata.encoding.SummedCounter;
+import io.gossip.shareddata.sessions.PendingSaves;
+import io.gossip.shareddata.sessions.SessionHost;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * the application nor another fake uses. Guarded by the fake peer's lock.
  */
 @NullMarked
-final class FakeData implements MemberData, Agreement, ServiceData.Source {
+final class FakeData implements SessionHost.Source, Agreement, ServiceData.Source {
   private static final String CLOSED = "This node has left its cluster";
 
   private final String prefix = "io.gossip.testing/" + UUID.randomUUID() + "/";
@@ -47,6 +48,7 @@ final class FakeData implements MemberData, Agreement, ServiceData.Source {
   private final ServiceData services;
   private final FakeLocks locks;
   private final FakeClock clock;
+  private final SessionHost sessions = new SessionHost.Alone(this, new PendingSaves());
   private final Map<String, Map<Bytes, FakeMap.Stored>> maps = new ConcurrentHashMap<>();
 
   /** Belongs to no verticle, because an undeployment would cancel the timers of TTLs and locks. */
@@ -72,6 +74,11 @@ final class FakeData implements MemberData, Agreement, ServiceData.Source {
     this.clock = new FakeClock(context, () -> electsJobs(member));
     this.services = new ServiceData(new ContextLoop(context), this);
     services.open();
+  }
+
+  @Override
+  public SessionHost sessions() {
+    return sessions;
   }
 
   ServiceData services() {

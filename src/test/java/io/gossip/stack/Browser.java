@@ -2,6 +2,7 @@ package io.gossip.stack;
 
 import static io.vertx.core.Future.succeededFuture;
 
+import io.gossip.shareddata.sessions.PendingSaves;
 import io.gossip.stack.WebRequest.Response;
 import io.gossip.stack.WebRequest.Save;
 import io.vertx.core.Future;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -27,6 +29,8 @@ final class Browser {
     CHANGES_OF_ONE_KEY,
     LOGIN,
     LOGIN_DURING_A_SLOW_REQUEST,
+    LOGIN_BEFORE_LATE_REQUESTS,
+    REFUSED_LOGIN,
     LOGOUT_DURING_A_SLOW_REQUEST,
     MADE_UP_COOKIE
   }
@@ -47,12 +51,12 @@ final class Browser {
           Page.LOGIN,
           Page.LOGIN_DURING_A_SLOW_REQUEST,
           Page.LOGOUT_DURING_A_SLOW_REQUEST,
-          Page.LOGOUT_DURING_A_SLOW_REQUEST);
+          Page.LOGOUT_DURING_A_SLOW_REQUEST,
+          Page.LOGIN_BEFORE_LATE_REQUESTS,
+          Page.REFUSED_LOGIN,
+          Page.MADE_UP_COOKIE);
 
-  /** One page in so many has a made-up cookie, which costs many reads. */
-  private static final int PAGES_PER_MADE_UP_COOKIE = 50;
-
-  private static final List<String> KEYS = List.of("a", "b", "c", "d");
+  private static final List<String> KEYS = List.of("a", "b", "c", "d", "e", "f");
   private static final int MAX_THINK_MILLIS = 5_000;
   private static final long TIMEOUT_MILLIS = 30_000;
 
@@ -66,6 +70,12 @@ final class Browser {
 
   /** Null while the jar is empty. */
   private String cookie;
+
+  /** The second cookies in the jar, and when each expires. */
+  private final Map<Integer, Long> savingTags = new TreeMap<>();
+
+  /** Whether the application of this visit uses the store without our handler. */
+  private boolean plainHandler;
 
   private int values;
 
@@ -90,25 +100,31 @@ final class Browser {
         .onComplete(_ -> browse(), this::crashed);
   }
 
+  /** Makes one request that stores a session of this size, and forgets its cookie. */
+  void visitWithoutJar(int bytes) {
+    WebRequest request = new WebRequest("a request without a cookie", Save.FLUSH);
+    request.also(session -> session.put("a", new byte[bytes]));
+    send(request, null).onComplete(_ -> oracle.answered(request), this::crashed);
+  }
+
   /** A future would otherwise swallow the exception, and end the browser silently. */
   private void crashed(Throwable cause) {
     cluster.journal.threw(cause);
   }
 
   private Page drawPage() {
-    if (only.isEmpty() && random.nextInt(PAGES_PER_MADE_UP_COOKIE) == 0) {
-      return Page.MADE_UP_COOKIE;
-    }
     return Setup.pick(random, only.isEmpty() ? USUAL_PAGES : only);
   }
 
   private Future<?> open(Page page) {
     return switch (page) {
       case CHANGE -> change(1);
-      case CHANGES_OF_DIFFERENT_KEYS -> change(2 + random.nextInt(2));
+      case CHANGES_OF_DIFFERENT_KEYS -> change(2 + random.nextInt(KEYS.size() - 1));
       case CHANGES_OF_ONE_KEY -> increment();
       case LOGIN -> logIn();
       case LOGIN_DURING_A_SLOW_REQUEST -> logInDuringASlowRequest();
+      case LOGIN_BEFORE_LATE_REQUESTS -> logInBeforeLateRequests();
+      case REFUSED_LOGIN -> failToLogIn();
       case LOGOUT_DURING_A_SLOW_REQUEST -> logOutDuringASlowRequest();
       case MADE_UP_COOKIE -> makeUpCookie();
     };
@@ -119,7 +135,9 @@ final class Browser {
   /** Half of the new sessions are empty. */
   private Future<?> beginVisit() {
     cookie = null;
-    oracle.visitBegins();
+    savingTags.clear();
+    plainHandler = random.nextInt(3) == 0;
+    oracle.visitBegins(plainHandler);
     WebRequest first = new WebRequest("the first request", drawSave());
     if (random.nextBoolean()) {
       first.put("a", value());
@@ -163,7 +181,7 @@ final class Browser {
         .compose(
             _ ->
                 login.failed()
-                    ? read().andThen(read -> oracle.loginFailed(login, read.result()))
+                    ? succeededFuture(login).andThen(_ -> oracle.loginFailed(login))
                     : verifyNewId(login))
         .compose(
             _ ->
@@ -183,6 +201,34 @@ final class Browser {
                 oracle.knowsSession()
                     ? read().andThen(read -> oracle.endedAfterLogin(slow, read.result()))
                     : succeededFuture());
+  }
+
+  /** The page's other requests have the old ID, and arrive during or after the login. */
+  private Future<?> logInBeforeLateRequests() {
+    List<WebRequest> late = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      late.add(new WebRequest("a late request", Save.LATER));
+      late.getLast().delayMillis = random.nextLong(1L << random.nextInt(1, 10));
+    }
+    Future<?> answered = sendAll(late);
+    WebRequest login = login();
+    return Future.all(answered, send(login))
+        .compose(_ -> read())
+        .andThen(read -> oracle.loggedInBefore(late, login, read.result()));
+  }
+
+  /** The value becomes one that cannot be stored after the session has accepted it. */
+  private Future<?> failToLogIn() {
+    WebRequest login =
+        login()
+            .also(
+                session -> {
+                  List<Object> roles = new ArrayList<>();
+                  session.put("roles", roles);
+                  roles.add(new Object());
+                });
+    login.refused = true;
+    return send(login).compose(_ -> read()).andThen(read -> oracle.refused(login, read.result()));
   }
 
   private Future<?> logOutDuringASlowRequest() {
@@ -285,6 +331,8 @@ final class Browser {
 
   /** Uses the jar. */
   private Future<?> send(WebRequest request) {
+    savingTags.values().removeIf(expiry -> expiry <= cluster.time.now());
+    request.savingTags = plainHandler ? List.of() : List.copyOf(savingTags.keySet());
     return send(request, cookie)
         .andThen(
             _ -> {
@@ -292,6 +340,11 @@ final class Browser {
               if (set != null) {
                 cookie = set.equals(Response.EXPIRED) ? null : set;
               }
+              request
+                  .response
+                  .savingTag()
+                  .ifPresent(
+                      tag -> savingTags.put(tag, cluster.time.now() + PendingSaves.WAIT_MILLIS));
               oracle.answered(request);
             });
   }
@@ -327,9 +380,8 @@ final class Browser {
     request.sentAt = cluster.time.now();
     SessionLayer layer = servers.computeIfAbsent(server, _ -> new SessionLayer(server, random));
     server.after(
-        random.nextInt(2),
+        request.delayMillis + random.nextInt(2),
         () -> {
-          request.arrivalClockError = cluster.clocks.error(server.machine);
           layer
               .handle(request)
               .onComplete(

@@ -22,6 +22,7 @@ import io.gossip.shareddata.replicated.DataDirectory;
 import io.gossip.shareddata.replicated.DiskSpace;
 import io.gossip.shareddata.replicated.RaftHost;
 import io.gossip.shareddata.replicated.RaftPeer;
+import io.gossip.shareddata.sessions.SessionHost;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.AsyncMap;
@@ -130,6 +131,10 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
     gossip.listen(data.role());
   }
 
+  SessionHost sessions() {
+    return data.sessions();
+  }
+
   ServiceData services() {
     return data.services();
   }
@@ -147,7 +152,7 @@ final class ClusterLayer implements RaftPeer, SimulatedDisk.User {
         .compose(
             joined -> {
               member = true;
-              return data.join(process.run);
+              return data.join(process.run, process.serviceLayer);
             })
         .compose(
             started ->

@@ -322,10 +322,7 @@ class PlantedFaultsTest {
 
   @Test
   void aSlowLoginThatUndoesALogout() throws Exception {
-    plant(
-        "shareddata/sessions/SharedSessionStore",
-        "moved ? values : change.forcedInto(Map.of())",
-        "values");
+    plant("shareddata/sessions/SessionSave", "moved ? values : change.after()", "values");
     assertReports(Rule.LOGOUT_HOLDS, 1, run -> run.setup.clustered());
   }
 

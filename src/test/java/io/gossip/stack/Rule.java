@@ -73,18 +73,17 @@ enum Rule {
    */
   NO_FALSE_FINDING,
 
-  // Sessions. A SessionFault marks those that the present store breaks.
+  // Sessions
   /** A session keeps its ID and every answered change, also those of overlapping requests. */
   SESSION_KEPT,
   /** The next request sees a new session, a login or a change, on any member. */
   CHANGE_SEEN,
   CHANGE_SEEN_AFTER_OVERLAP,
-  CHANGE_SEEN_WITH_WRONG_CLOCKS,
   /** Of concurrent changes of one key, one is kept, and each that is not kept fails. */
   NO_SILENT_OVERWRITE,
-  /** After a login, the old ID finds no session. */
+  /** After a login, the old ID finds no values. */
   OLD_ID_INVALID,
-  /** A request that changes the session and ends after a login does not log the user out. */
+  /** A request that arrives or ends after a login does not log the user out. */
   LOGIN_HOLDS,
   /** No request that is still running brings back a session or its values after a logout. */
   LOGOUT_HOLDS,

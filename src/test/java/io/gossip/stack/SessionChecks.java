@@ -42,13 +42,14 @@ final class SessionChecks {
                 (outcome, count) -> counts.get(rule).merge(outcome, count, Integer::sum)));
   }
 
-  /** A rule with a known fault needs a rare accident or fails anyway, and has its own scenario. */
+  /** Full maps are a rare accident, which has its own {@link SessionScenario}. */
   void assertFewExcuses() {
     for (Rule rule : RULES) {
       int held = of(rule, Outcome.HELD);
       int excused = of(rule, Outcome.EXCUSED);
       assertTrue(
-          SessionFault.breaks(rule) || (held > 0 && excused <= MAX_EXCUSED * (held + excused)),
+          (held > 0 || rule == Rule.LOGIN_WITH_FULL_MAPS)
+              && excused <= MAX_EXCUSED * (held + excused),
           () -> rule + " was never checked, or excused too often. " + this);
     }
   }
@@ -60,12 +61,11 @@ final class SessionChecks {
       text.append(
           String.format(
               Locale.ROOT,
-              "%7d %5d %5d %s%s%n",
+              "%7d %5d %5d %s%n",
               of(rule, Outcome.HELD),
               of(rule, Outcome.EXCUSED),
               of(rule, Outcome.BROKEN),
-              rule,
-              SessionFault.breaks(rule) ? " (known fault)" : ""));
+              rule));
     }
     return text.toString();
   }

@@ -1,7 +1,12 @@
 package io.gossip.stack;
 
 import io.gossip.assembly.MemberData;
+import io.gossip.member.Bytes;
+import io.gossip.shareddata.encoding.EncodedMap.Attempt;
+import io.gossip.shareddata.sessions.PendingSaves;
 import io.gossip.shareddata.sessions.SeededSessions;
+import io.gossip.shareddata.sessions.SessionHost;
+import io.gossip.shareddata.sessions.format.SessionChange;
 import io.gossip.stack.WebRequest.Response;
 import io.gossip.stack.WebRequest.Save;
 import io.gossip.stack.WebRequest.Status;
@@ -14,14 +19,16 @@ import io.vertx.ext.web.handler.SessionHandler;
 import io.vertx.ext.web.sstore.SessionStore;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * Runs the real session store on the shared data of a process, and calls it as {@link
- * SessionHandler} does with its default settings.
+ * SessionHandler} and our handler around it do with their default settings.
  */
 final class SessionLayer {
   /** The name under which {@link Copies} counts the copies of the store's writes. */
@@ -30,11 +37,13 @@ final class SessionLayer {
   private static final Set<String> READS = Set.of("get", "size");
 
   private final AppProcess process;
+  private final SeededSessions sessions;
   private final SessionStore store;
 
   SessionLayer(AppProcess process, Random ids) {
     this.process = process;
-    this.store = SeededSessions.store(new Data(), process::timer, ids);
+    this.sessions = new SeededSessions(new Host(process.node.sessions()), process::timer, ids);
+    this.store = sessions.store();
   }
 
   static boolean wrote(Copies.Write write) {
@@ -43,7 +52,12 @@ final class SessionLayer {
 
   /** Call it on the event loop of the process. Only the application's own code can fail it. */
   Future<Response> handle(WebRequest request) {
-    return load(request.cookie)
+    Future<?> saved =
+        request.cookie == null || request.savingTags.isEmpty()
+            ? Future.succeededFuture()
+            : sessions.awaitSaves(request.cookie, request.savingTags);
+    return saved
+        .compose(_ -> load(request.cookie))
         .compose(
             found -> run(request, found),
             cause -> Future.succeededFuture(Response.failed(cause.toString())));
@@ -88,13 +102,14 @@ final class SessionLayer {
       cookie = Response.EXPIRED;
       saved = store.delete(session.id());
     } else if (session.isRegenerated()) {
+      session.setAccessed();
       cookie = session.value();
       saved = store.delete(session.oldId()).compose(_ -> store.put(session));
     } else {
       cookie = foundId == null ? session.value() : null;
+      session.setAccessed();
       saved = store.put(session);
     }
-    request.cookieClockError = process.cluster.clocks.error(process.machine);
     Future<Void> awaited = request.save == Save.FLUSH ? saved : Future.succeededFuture();
     return awaited.transform(
         save -> {
@@ -103,15 +118,85 @@ final class SessionLayer {
               save.succeeded()
                   ? Status.OK
                   : failure.contains(Browser.COUNT) ? Status.CONFLICT : Status.FAILED;
+          OptionalInt saving = sessions.savingTag(session);
           return Future.succeededFuture(
-              new Response(status, failure, foundId, values, session.id(), cookie));
+              new Response(status, failure, foundId, values, session.id(), cookie, saving));
         });
   }
 
   /**
-   * The member's maps and wall clock. The other oracles learn of each write, because health counts
-   * it like one of {@link Writers}.
+   * The other oracles learn of each write, because health counts it like one of {@link Writers}.
    */
+  private <T> Future<T> noted(Future<T> result) {
+    Cluster cluster = process.cluster;
+    Calls.Call call = cluster.calls.begin(process, Calls.Kind.SHARED_DATA);
+    return result.andThen(
+        write -> {
+          call.ended(write.succeeded() ? null : write.cause().toString());
+          if (write.succeeded()) {
+            cluster.writers.succeeded(process);
+            cluster.copies.acknowledged(WRITE, call);
+          }
+        });
+  }
+
+  /** The production host, with {@link Data}. */
+  private final class Host implements SessionHost {
+    private final SessionHost real;
+    private final MemberData data = new Data();
+
+    Host(SessionHost real) {
+      this.real = real;
+    }
+
+    @Override
+    public MemberData data() {
+      return data;
+    }
+
+    @Override
+    public PendingSaves saves() {
+      return real.saves();
+    }
+
+    @Override
+    public int tag() {
+      return real.tag();
+    }
+
+    @Override
+    public List<Future<Bytes>> ask(int tag, Bytes request) {
+      return real.ask(tag, request);
+    }
+
+    @Override
+    public boolean hasEarlierRelease() {
+      return real.hasEarlierRelease();
+    }
+
+    @Override
+    public boolean evicts() {
+      return real.evicts();
+    }
+
+    @Override
+    public int maxValueBytes() {
+      return real.maxValueBytes();
+    }
+
+    @Override
+    public Future<Bytes> find(String key) {
+      return real.find(key);
+    }
+
+    @Override
+    public Future<Attempt> merge(String key, Bytes read, SessionChange change) {
+      Future<Attempt> attempt = real.merge(key, read, change);
+      return process.cluster.setup.raft() ? noted(attempt) : attempt;
+    }
+  }
+
+  /** The member's maps and wall clock. */
   private final class Data implements MemberData {
     @Override
     public long now() {
@@ -130,24 +215,13 @@ final class SessionLayer {
                       Proxy.newProxyInstance(
                           AsyncMap.class.getClassLoader(),
                           new Class<?>[] {AsyncMap.class},
-                          (_, method, arguments) ->
-                              noted(method, (Future<?>) method.invoke(map, arguments))));
+                          (_, method, arguments) -> invoke(map, method, arguments)));
     }
 
-    private Future<?> noted(Method method, Future<?> result) {
-      if (READS.contains(method.getName())) {
-        return result;
-      }
-      Cluster cluster = process.cluster;
-      Calls.Call call = cluster.calls.begin(process, Calls.Kind.SHARED_DATA);
-      return result.andThen(
-          write -> {
-            call.ended(write.succeeded() ? null : write.cause().toString());
-            if (write.succeeded()) {
-              cluster.writers.succeeded(process);
-              cluster.copies.acknowledged(WRITE, call);
-            }
-          });
+    private Future<?> invoke(Object map, Method method, Object[] arguments)
+        throws ReflectiveOperationException {
+      Future<?> result = (Future<?>) method.invoke(map, arguments);
+      return READS.contains(method.getName()) ? result : noted(result);
     }
 
     @Override

@@ -17,11 +17,8 @@ final class SessionOracle {
   /** The timeout of a call, and so of a save. */
   private static final long SAVE_MILLIS = 10_000;
 
-  /** A request that takes half of the store's wait for a write has waited. */
-  private static final long WAIT_MILLIS = 5_000;
-
-  /** Clocks that differ by less leave at least half of that wait. */
-  private static final long CLOCK_MILLIS = 5_000;
+  /** A request that takes half as long has waited. */
+  private static final long WAIT_MILLIS = SAVE_MILLIS / 2;
 
   /** Within this time, {@link Copies} and {@link Groups} have noted the effects of an accident. */
   private static final long NOTED_MILLIS = 500;
@@ -35,6 +32,7 @@ final class SessionOracle {
   /** The ID that the session must have; null if the browser cannot know what it holds. */
   private String id;
 
+  private boolean plainHandler;
   private long visitBegan;
   private long divergedAt = Long.MIN_VALUE;
 
@@ -49,8 +47,9 @@ final class SessionOracle {
       cluster.journal.coverage.add(
           rule,
           switch (rule) {
-            case SESSIONS_SERVED, NO_WAIT_FOR_MADE_UP_COOKIE -> _ -> !quietSince(now());
-            case CHANGE_SEEN, CHANGE_SEEN_AFTER_OVERLAP, CHANGE_SEEN_WITH_WRONG_CLOCKS ->
+            case SESSIONS_SERVED, NO_WAIT_AFTER_REFUSAL, NO_WAIT_FOR_MADE_UP_COOKIE ->
+                _ -> !quietSince(now());
+            case CHANGE_SEEN, CHANGE_SEEN_AFTER_OVERLAP, REFUSED_LOGIN_KEEPS_SESSION ->
                 _ -> cluster.groups.diverged() || saveMayFail(now(), now());
             default -> _ -> cluster.groups.diverged();
           });
@@ -68,7 +67,8 @@ final class SessionOracle {
     return id != null;
   }
 
-  void visitBegins() {
+  void visitBegins(boolean withPlainHandler) {
+    plainHandler = withPlainHandler;
     id = null;
     expected.clear();
     visitBegan = now();
@@ -78,11 +78,14 @@ final class SessionOracle {
   void answered(WebRequest request) {
     Response response = request.response;
     if (response.foundId() != null && response.foundId().equals(response.id())) {
-      boolean carriesId = response.cookie() != null && response.cookie().contains(response.id());
+      boolean carriesId =
+          response.cookie() != null
+              && response.cookie().contains(response.id())
+              && request.cookie.contains(response.id());
       judge(Rule.COOKIE_ONLY_FOR_NEW_ID, !carriesId, () -> false, request + " sets the old ID");
     }
     // The flush of a slow request rightly fails if its session has ended meanwhile.
-    boolean mayFail = request.work != null && request.save == Save.FLUSH;
+    boolean mayFail = (request.work != null || request.refused) && request.save == Save.FLUSH;
     if (quietSince(request.sentAt) && request.server.active() && !mayFail) {
       judge(Rule.SESSIONS_SERVED, prompt(request), () -> false, describeDelay(request));
     }
@@ -94,7 +97,7 @@ final class SessionOracle {
     boolean found = newId.equals(read.response.foundId());
     judgeSeen(request, read, found && shows(read, request.changes), false);
     if (onlyMapsAreFull(request)) {
-      judgeWithFullMaps(request, found, read);
+      judgeWithFullMaps(request, found);
     }
     id = found ? newId : null;
     if (found) {
@@ -103,24 +106,27 @@ final class SessionOracle {
     }
   }
 
-  void loginFailed(WebRequest login, WebRequest read) {
+  void loginFailed(WebRequest login) {
     if (onlyMapsAreFull(login) && login.response.id() != null) {
-      judgeWithFullMaps(login, false, read);
-      expected.keySet().removeAll(login.changes.keySet());
-      judge(
-          Rule.REFUSED_LOGIN_KEEPS_SESSION,
-          read.response.foundId() != null && shows(read, expected),
-          dataMayBeLost(),
-          describeMiss(read, "the session from before " + login));
+      judgeWithFullMaps(login, false);
     }
     id = null;
   }
 
-  private void judgeWithFullMaps(WebRequest request, boolean stored, WebRequest read) {
+  private void judgeWithFullMaps(WebRequest request, boolean stored) {
     judge(Rule.LOGIN_WITH_FULL_MAPS, stored, dataMayBeLost(), request + " is not stored");
-    if (!stored && onlyMapsAreFull(read)) {
+  }
+
+  /** Only the member of a refused login knows the old ID, so it must be reachable. */
+  void refused(WebRequest login, WebRequest read) {
+    if (quietSince(login.sentAt) && read.server.active()) {
       judge(Rule.NO_WAIT_AFTER_REFUSAL, prompt(read), () -> false, describeDelay(read));
     }
+    BooleanSupplier lost = dataMayBeLost();
+    judgeKept(
+        Rule.REFUSED_LOGIN_KEEPS_SESSION,
+        read,
+        () -> saveMayFail(login.sentAt, read.answeredAt) || lost.getAsBoolean());
   }
 
   /** Judges the read after some changes, and returns false if one that it lacks may yet arrive. */
@@ -130,7 +136,10 @@ final class SessionOracle {
       expected.keySet().removeAll(request.changes.keySet());
       if (!request.failed()) {
         boolean shown = shows(read, request.changes);
-        judgeSeen(request, read, shown, page.size() > 1);
+        // Without our handler, nothing tells the next request of a save that it has overtaken.
+        if (!plainHandler || request.save == Save.FLUSH) {
+          judgeSeen(request, read, shown, page.size() > 1);
+        }
         seen &= shown;
       }
     }
@@ -182,13 +191,26 @@ final class SessionOracle {
   void oldIdUsed(WebRequest login, WebRequest replay) {
     judge(
         Rule.OLD_ID_INVALID,
-        replay.response.foundId() == null,
+        replay.response.values().isEmpty(),
         dataMayBeLost(),
-        replay + " finds a session with the cookie from before " + login);
+        replay + " finds values with the cookie from before " + login);
   }
 
   void endedAfterLogin(WebRequest slow, WebRequest read) {
     judgeKept(slow.changes.isEmpty() ? Rule.SESSION_KEPT : Rule.LOGIN_HOLDS, read);
+  }
+
+  void loggedInBefore(List<WebRequest> late, WebRequest login, WebRequest read) {
+    if (login.failed()) {
+      id = null;
+      return;
+    }
+    id = login.response.id();
+    expected.putAll(login.changes);
+    // The store must remember the old ID for as long as a request takes without a fault.
+    boolean delayed = late.stream().anyMatch(each -> each.answeredAt - login.sentAt > SAVE_MILLIS);
+    BooleanSupplier lost = changeMayBeLost(login, read);
+    judgeKept(Rule.LOGIN_HOLDS, read, () -> delayed || lost.getAsBoolean());
   }
 
   /** Judges the reads with the cookies from before and after a logout. */
@@ -213,22 +235,20 @@ final class SessionOracle {
 
   /** The circumstances choose the rule before the result is known. */
   private void judgeSeen(WebRequest request, WebRequest read, boolean seen, boolean overlapped) {
-    Rule rule;
-    if (request.save == Save.FLUSH) {
-      rule = Rule.CHANGE_SEEN;
-    } else if (overlapped) {
-      rule = Rule.CHANGE_SEEN_AFTER_OVERLAP;
-    } else if (Math.abs(request.cookieClockError - read.arrivalClockError) > CLOCK_MILLIS) {
-      rule = Rule.CHANGE_SEEN_WITH_WRONG_CLOCKS;
-    } else {
-      rule = Rule.CHANGE_SEEN;
-    }
+    Rule rule =
+        overlapped && request.save != Save.FLUSH
+            ? Rule.CHANGE_SEEN_AFTER_OVERLAP
+            : Rule.CHANGE_SEEN;
     judge(rule, seen, changeMayBeLost(request, read), describeMiss(read, request));
   }
 
   private void judgeKept(Rule rule, WebRequest read) {
+    judgeKept(rule, read, dataMayBeLost());
+  }
+
+  private void judgeKept(Rule rule, WebRequest read, BooleanSupplier excuse) {
     boolean kept = id.equals(read.response.foundId()) && shows(read, expected);
-    judge(rule, kept, dataMayBeLost(), describeMiss(read, "the session with " + expected));
+    judge(rule, kept, excuse, describeMiss(read, "the session with " + expected));
     id = kept ? id : null;
   }
 
@@ -243,7 +263,7 @@ final class SessionOracle {
         () -> {
           boolean excused = excuse.getAsBoolean();
           journal.sessions.count(rule, excused ? Outcome.EXCUSED : Outcome.BROKEN);
-          if (!excused && !SessionFault.breaks(rule)) {
+          if (!excused) {
             journal.broken(rule, evidence);
           }
         });

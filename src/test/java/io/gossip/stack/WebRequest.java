@@ -3,7 +3,9 @@ package io.gossip.stack;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.ext.web.Session;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -33,6 +35,7 @@ final class WebRequest {
    * @param values the values that the request has found
    * @param id the ID with which the request has ended; null if it has not tried to save
    * @param cookie null without {@code Set-Cookie}
+   * @param savingTag the second cookie, which only our handler sets
    */
   record Response(
       Status status,
@@ -40,11 +43,12 @@ final class WebRequest {
       String foundId,
       Map<String, Object> values,
       String id,
-      String cookie) {
+      String cookie,
+      OptionalInt savingTag) {
     static final String EXPIRED = "";
 
     Response(Status status, String failure, String foundId, Map<String, Object> values) {
-      this(status, failure, foundId, values, null, null);
+      this(status, failure, foundId, values, null, null, OptionalInt.empty());
     }
 
     static Response failed(String failure) {
@@ -66,15 +70,18 @@ final class WebRequest {
   /** What a slow request waits for before its {@link #handler} runs; null for others. */
   Future<?> work;
 
+  /** How long the network delays it. */
+  long delayMillis;
+
+  /** Whether it holds a value that cannot be stored. */
+  boolean refused;
+
   String cookie;
+  List<Integer> savingTags = List.of();
   AppProcess server;
   long sentAt;
   long answeredAt;
   Response response;
-
-  // How far the server's clock was ahead when the request arrived, and when the cookie was set
-  long arrivalClockError;
-  long cookieClockError;
 
   WebRequest(String name, Save save) {
     this.name = name;

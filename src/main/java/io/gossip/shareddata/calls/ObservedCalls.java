@@ -43,7 +43,7 @@ public final class ObservedCalls {
     return observe(CallKind.LOCK, call);
   }
 
-  <T> Future<T> read(Supplier<Future<T>> call) {
+  public <T> Future<T> read(Supplier<Future<T>> call) {
     return observe(CallKind.READ, call);
   }
 

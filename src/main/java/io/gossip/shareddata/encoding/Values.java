@@ -7,7 +7,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.ClusterSerializable;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Objects;
 
 /**
@@ -69,24 +68,25 @@ public final class Values {
    */
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
   public static <T> T decode(Bytes bytes) {
-    byte[] all = bytes.toArray();
+    byte tag = (byte) bytes.at(0);
+    Bytes content = bytes.view(1, bytes.length() - 1);
     return (T)
-        switch (all[0]) {
-          case TEXT -> new String(all, 1, all.length - 1, UTF_8);
-          case INTEGER -> (Object) ByteBuffer.wrap(all).getInt(1);
-          case LONG -> ByteBuffer.wrap(all).getLong(1);
+        switch (tag) {
+          case TEXT -> content.text();
+          case INTEGER -> (Object) ByteBuffer.wrap(content.toArray()).getInt();
+          case LONG -> ByteBuffer.wrap(content.toArray()).getLong();
           case TRUE -> true;
           case FALSE -> false;
-          case BYTES -> Arrays.copyOfRange(all, 1, all.length);
+          case BYTES -> content.toArray();
           case CLUSTER -> {
-            Buffer in = Buffer.buffer(all);
-            int length = in.getInt(1);
-            yield own(in.getString(5, 5 + length), in.getBuffer(5 + length, all.length));
+            Buffer in = Buffer.buffer(content.toArray());
+            int nameEnd = Integer.BYTES + in.getInt(0);
+            yield own(in.getString(Integer.BYTES, nameEnd), in.getBuffer(nameEnd, in.length()));
           }
-          case JAVA -> JavaValues.read(Arrays.copyOfRange(all, 1, all.length), loader());
+          case JAVA -> JavaValues.read(content.toArray(), loader());
           default ->
               throw new IllegalStateException(
-                  "Cannot deserialize a map key or value: unknown type tag " + all[0]);
+                  "Cannot deserialize a map key or value: unknown type tag " + tag);
         };
   }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -103,6 +104,7 @@ public final class ClusterNodes implements NodeListener {
   private final Observer observer;
   private String self = "";
   private volatile boolean lost;
+  private final Set<String> earlierReleases = ConcurrentHashMap.newKeySet();
   private volatile List<String> ids = List.of();
 
   public ClusterNodes() {
@@ -149,6 +151,11 @@ public final class ClusterNodes implements NodeListener {
   public int featureLevel(String member) {
     Told told = members.get(member);
     return told == null ? 0 : told.featureLevel;
+  }
+
+  /** Whether a listed node has a lower feature level than this one. */
+  public boolean hasEarlierRelease() {
+    return !earlierReleases.isEmpty();
   }
 
   /** The id of another member's node, if it has announced one; on the peer's context only. */
@@ -297,6 +304,11 @@ public final class ClusterNodes implements NodeListener {
       orderly.remove(id);
       silent.remove(id);
       changeIds(all -> all.add(id));
+    }
+    if (after != null && told.featureLevel < FeatureLevel.CURRENT) {
+      earlierReleases.add(member);
+    } else {
+      earlierReleases.remove(member);
     }
     if (told.nothing()) {
       members.remove(member);

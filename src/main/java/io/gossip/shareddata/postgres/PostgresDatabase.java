@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs calls, each with a deadline. A call waits while the database is unavailable, and is repeated
- * only if that cannot apply it twice. All methods except {@link #read} and {@link #write} must be
- * called on the {@link PostgresThread}.
+ * only if that cannot apply it twice. All methods except {@link #read}, {@link #write} and {@link
+ * #ask} must be called on the {@link PostgresThread}.
  */
 final class PostgresDatabase {
   private static final Logger LOG =
@@ -71,15 +71,16 @@ final class PostgresDatabase {
 
   /** Runs a statement that changes nothing, and completes on the caller's context. */
   Future<RowSet<Row>> read(String sql, Object... values) {
-    return ask(sql, true, values);
+    return ask("", sql, true, values);
   }
 
   /** Runs a statement at most once, and completes on the caller's context. */
   Future<RowSet<Row>> write(String sql, Object... values) {
-    return ask(sql, false, values);
+    return ask("", sql, false, values);
   }
 
-  private Future<RowSet<Row>> ask(String sql, boolean repeatable, Object... values) {
+  /** Like {@link #read} or {@link #write}, after the setup of a {@link #transaction}. */
+  Future<RowSet<Row>> ask(String setup, String sql, boolean repeatable, Object... values) {
     long size = CALL_BYTES;
     for (Object value : values) {
       size += value instanceof Buffer buffer ? buffer.length() : 0;
@@ -101,7 +102,7 @@ final class PostgresDatabase {
                         + NOT_APPLIED));
           }
           bytes += callBytes;
-          return execute("", sql, Tuple.from(values), repeatable)
+          return execute(setup, sql, Tuple.from(values), repeatable)
               .onComplete(_ -> bytes -= callBytes);
         });
   }

@@ -1,8 +1,10 @@
 package io.gossip.shareddata.postgres;
 
 import io.gossip.member.Bytes;
+import io.gossip.shareddata.encoding.ChainedReads;
 import io.gossip.shareddata.encoding.EncodedMap;
 import io.gossip.shareddata.encoding.Windows;
+import io.gossip.shareddata.sessions.format.StoredSession;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
@@ -11,7 +13,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A map stored as rows of {@code gossip_map}. */
-final class PostgresMap<K, V> extends EncodedMap<K, V> {
+final class PostgresMap<K, V> extends EncodedMap<K, V> implements ChainedReads {
   private static final String LIVES = "(ends IS NULL OR ends > clock_timestamp())";
   private static final String ENTRY = " WHERE map = $1 AND key = $2 AND " + LIVES;
 
@@ -53,20 +55,28 @@ final class PostgresMap<K, V> extends EncodedMap<K, V> {
 
   @Override
   public Future<@Nullable Bytes> getBytes(Bytes key) {
-    return database
-        .read("SELECT value FROM gossip_map" + ENTRY, name, buffer(key))
+    return read(key, "SELECT value FROM gossip_map" + ENTRY, name, buffer(key))
         .map(PostgresMap::value);
   }
 
   @Override
+  public Future<@Nullable Bytes> getBytesOr(Bytes key, String otherMap) {
+    String sql =
+        "SELECT value FROM gossip_map WHERE map IN ($1, $3) AND key = $2 AND "
+            + LIVES
+            + " ORDER BY map = $3 LIMIT 1";
+    return read(key, sql, name, buffer(key), otherMap).map(PostgresMap::value);
+  }
+
+  @Override
   public Future<Void> putBytes(Bytes key, Bytes value, long ttl) {
-    return database.write(INSERT, name, buffer(key), buffer(value), millis(ttl)).mapEmpty();
+    return write(key, INSERT, name, buffer(key), buffer(value), millis(ttl)).mapEmpty();
   }
 
   @Override
   public Future<@Nullable Bytes> putBytesIfAbsent(Bytes key, Bytes value, long ttl) {
     String sql = INSERT + " WHERE gossip_map.ends <= clock_timestamp()";
-    return attempt(key, database.write(sql, name, buffer(key), buffer(value), millis(ttl)))
+    return attempt(key, write(key, sql, name, buffer(key), buffer(value), millis(ttl)))
         .compose(
             attempt ->
                 attempt.applied() || attempt.current() != null
@@ -77,15 +87,14 @@ final class PostgresMap<K, V> extends EncodedMap<K, V> {
 
   @Override
   public Future<@Nullable Bytes> removeBytes(Bytes key) {
-    return database
-        .write("DELETE FROM gossip_map" + ENTRY + " RETURNING value", name, buffer(key))
+    return write(key, "DELETE FROM gossip_map" + ENTRY + " RETURNING value", name, buffer(key))
         .map(PostgresMap::value);
   }
 
   @Override
   public Future<Attempt> removeBytesIf(Bytes key, Bytes expected) {
     String sql = "DELETE FROM gossip_map" + ENTRY + " AND value = $3";
-    return attempt(key, database.write(sql, name, buffer(key), buffer(expected)));
+    return attempt(key, write(key, sql, name, buffer(key), buffer(expected)));
   }
 
   @Override
@@ -97,16 +106,14 @@ final class PostgresMap<K, V> extends EncodedMap<K, V> {
             + ENDS
             + " FROM old WHERE gossip_map.map = old.map AND gossip_map.key = old.key"
             + " RETURNING old.value";
-    return database
-        .write(sql, name, buffer(key), buffer(value), millis(ttl))
-        .map(PostgresMap::value);
+    return write(key, sql, name, buffer(key), buffer(value), millis(ttl)).map(PostgresMap::value);
   }
 
   @Override
   public Future<Attempt> replaceBytesIf(Bytes key, Bytes expected, Bytes value, long ttl) {
     String sql = "UPDATE gossip_map SET value = $3, ends = " + ENDS + ENTRY + " AND value = $5";
     return attempt(
-        key, database.write(sql, name, buffer(key), buffer(value), millis(ttl), buffer(expected)));
+        key, write(key, sql, name, buffer(key), buffer(value), millis(ttl), buffer(expected)));
   }
 
   @Override
@@ -133,6 +140,24 @@ final class PostgresMap<K, V> extends EncodedMap<K, V> {
   private Future<RowSet<Row>> select(String columns) {
     return database.read(
         "SELECT " + columns + " FROM gossip_map WHERE map = $1 AND " + LIVES, name);
+  }
+
+  private Future<RowSet<Row>> read(Bytes key, String sql, Object... values) {
+    return database.ask(turn("pg_advisory_xact_lock_shared", key), sql, true, values);
+  }
+
+  private Future<RowSet<Row>> write(Bytes key, String sql, Object... values) {
+    return database.ask(turn("pg_advisory_xact_lock", key), sql, false, values);
+  }
+
+  /**
+   * Makes the read of a session wait for the writes that the database has received, because a
+   * response may have overtaken them. A row lock would turn each read into a write.
+   */
+  private String turn(String lock, Bytes key) {
+    return name.equals(StoredSession.MAP)
+        ? "SELECT " + lock + "(hashtext('io.gossip.sessions'), " + (key.hashCode() >>> 1) + ");"
+        : "";
   }
 
   /** Reads the current value if a conditional write changed no row. */

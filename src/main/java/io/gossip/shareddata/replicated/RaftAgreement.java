@@ -4,6 +4,7 @@ import io.gossip.integration.cluster.Agreement;
 import io.gossip.integration.cluster.FencedLock;
 import io.gossip.member.Bytes;
 import io.gossip.services.keyed.EarlyCalls;
+import io.gossip.shareddata.encoding.EncodedMap.Attempt;
 import io.gossip.shareddata.encoding.Windows;
 import io.gossip.shareddata.raft.Consensus;
 import io.gossip.shareddata.raft.data.Capacity;
@@ -13,6 +14,7 @@ import io.gossip.shareddata.raft.model.Later;
 import io.gossip.shareddata.raft.model.Operation;
 import io.gossip.shareddata.raft.model.Operation.Kind;
 import io.gossip.shareddata.raft.model.Outcome;
+import io.gossip.shareddata.sessions.format.SessionChange;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.AsyncMap;
@@ -78,6 +80,16 @@ public final class RaftAgreement implements Agreement {
     Operation count =
         Operation.countInEntry(Windows.MAP, Windows.key(name), Windows.FIRST, ttlMillis);
     return ask(count).map(outcome -> Windows.count(Objects.requireNonNull(outcome.value())));
+  }
+
+  /** See {@code SessionHost#merge}. */
+  public Future<Attempt> mergeSession(Bytes key, SessionChange change) {
+    return ask(Operation.mergeSession(key, change))
+        .map(outcome -> new Attempt(outcome.done(), outcome.value()));
+  }
+
+  public int maxValueBytes() {
+    return host.maxValueBytes();
   }
 
   @Override

@@ -282,6 +282,10 @@ public final class RaftHost implements Host, RaftRole {
     return wait.standing(now) == Standing.SEEKING ? wait.waitMillis(now) : 0;
   }
 
+  int maxValueBytes() {
+    return settings.limits().maxValueBytes();
+  }
+
   public long maxDataBytes() {
     return settings.limits().maxDataBytes();
   }

@@ -1,6 +1,7 @@
 package io.gossip.shareddata.replicated;
 
 import io.gossip.member.Bytes;
+import io.gossip.shareddata.encoding.ChainedReads;
 import io.gossip.shareddata.encoding.EncodedMap;
 import io.gossip.shareddata.raft.data.Listing;
 import io.gossip.shareddata.raft.model.Operation;
@@ -12,7 +13,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A map in the state that Raft replicates. */
-final class RaftMap<K, V> extends EncodedMap<K, V> {
+final class RaftMap<K, V> extends EncodedMap<K, V> implements ChainedReads {
   private final RaftAgreement agreement;
 
   RaftMap(RaftAgreement agreement, String name) {
@@ -35,6 +36,11 @@ final class RaftMap<K, V> extends EncodedMap<K, V> {
   @Override
   public Future<@Nullable Bytes> getBytes(Bytes key) {
     return value(of(Kind.GET, key));
+  }
+
+  @Override
+  public Future<@Nullable Bytes> getBytesOr(Bytes key, String otherMap) {
+    return value(Operation.getOr(name, key, otherMap));
   }
 
   @Override

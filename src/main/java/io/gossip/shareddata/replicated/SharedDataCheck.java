@@ -132,7 +132,7 @@ public final class SharedDataCheck {
                   maps(status, copy)));
     }
     if (disk != null && disk.total() > 0) {
-      long bytes = copy == null ? 0 : copy.bytes();
+      long bytes = copy == null ? 0 : copy.storedBytes();
       found = Stream.concat(found, Stream.of(freeSpace(disk, bytes), diskSize(disk)));
     }
     return new DataReport(
@@ -246,7 +246,7 @@ public final class SharedDataCheck {
   /** The count is replicated and survives restarts, so only an increase indicates a new refusal. */
   private void watchRefusals(@Nullable Inventory copy) {
     if (copy != null && refusals >= 0 && copy.refusedWrites() > refusals) {
-      refusal = new Refusal(host.now(), host.time(), copy.bytes());
+      refusal = new Refusal(host.now(), host.time(), DataUsage.fullest(copy, maxDataBytes).bytes());
     }
     refusals = copy == null ? -1 : copy.refusedWrites();
   }
@@ -256,11 +256,12 @@ public final class SharedDataCheck {
     if (copy == null || !status.leader().equals(host.self())) {
       return Optional.empty();
     }
-    boolean nearlyFull = copy.bytes() >= NEARLY_FULL * maxDataBytes;
+    DataUsage usage = DataUsage.fullest(copy, maxDataBytes);
+    boolean nearlyFull = usage.fraction() >= NEARLY_FULL;
     boolean refusing =
         refusal != null
             && host.now() - refusal.at()
-                < (nearlyFull && copy.bytes() >= refusal.bytes()
+                < (nearlyFull && usage.bytes() >= refusal.bytes()
                     ? UNRELIEVED_MILLIS
                     : REFUSAL_MILLIS);
     if (!refusing && !nearlyFull) {
@@ -271,12 +272,14 @@ public final class SharedDataCheck {
             refusing ? DataProblems.MAPS_FULL : DataProblems.MAPS_NEARLY_FULL,
             refusing,
             List.of(),
-            "Maps, counters and locks use %s of %s (maxDataBytes)%s"
+            "%s use %s of %s (%s)%s"
                 .formatted(
-                    size(copy.bytes()),
-                    size(maxDataBytes),
+                    usage.subject(),
+                    size(usage.bytes()),
+                    size(usage.limit()),
+                    usage.limitName(),
                     refusing ? ", and writes that add data are refused" : ""),
-            "Remove entries, set unused counters to 0, or raise maxDataBytes on all nodes. The Shared data page lists the largest maps."));
+            usage.advice()));
   }
 
   /** A snapshot needs room for another copy. A tenth of a large disk may be more than enough. */

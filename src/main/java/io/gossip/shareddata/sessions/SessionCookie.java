@@ -4,17 +4,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The value of a session's cookie. {@code SessionHandler} sends a response without waiting for the
- * store, so the cookie tells the next request which write to wait for.
+ * The value of a session's cookie. {@code SessionHandler} sends it without waiting for the store,
+ * so it names the member that knows whether the first save has ended.
  *
- * @param version the version that the write produces; 0 if the value is only an ID
- * @param issuedAt in epoch milliseconds
+ * @param version 1 in the cookies of this release, and 0 if the value is only an ID
+ * @param issuedAt the epoch second, followed by three digits with the tag of that member
  */
 record SessionCookie(String id, int version, long issuedAt) {
+  static final int TAGS = 1_000;
+
   private static final Pattern FORMAT = Pattern.compile("([^-]+)-(\\d{1,9})-(\\d{1,18})");
 
-  /** After this time, the write has taken effect or timed out. */
-  private static final long WRITE_MILLIS = 10_000;
+  static SessionCookie issue(String id, long now, int tag) {
+    return new SessionCookie(id, 1, now - now % TAGS + tag);
+  }
 
   static SessionCookie parse(String value) {
     Matcher parts = FORMAT.matcher(value);
@@ -28,10 +31,11 @@ record SessionCookie(String id, int version, long issuedAt) {
     return id + "-" + version + "-" + issuedAt;
   }
 
-  /** How much longer the write may be under way. */
-  long pendingMillis(long now) {
-    return issuedAt > now + WRITE_MILLIS
-        ? 0
-        : Math.clamp(issuedAt + WRITE_MILLIS - now, 0, WRITE_MILLIS);
+  boolean isPlainId() {
+    return version == 0;
+  }
+
+  int tag() {
+    return (int) (issuedAt % TAGS);
   }
 }

@@ -2,152 +2,181 @@ package io.gossip.shareddata.sessions;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gossip.assembly.MemberData;
-import io.gossip.member.internal.Newest;
+import io.gossip.member.Bytes;
+import io.gossip.shareddata.encoding.Values;
+import io.gossip.shareddata.sessions.format.SessionChange;
+import io.gossip.shareddata.sessions.format.StoredSession;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.Collections;
-import java.util.Map;
-import java.util.function.LongFunction;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The map entries of the sessions. A key is the hash of an ID, so that nobody can take over a
- * session from a backup or an error message. Thread-safe.
+ * The map entries of the sessions, and the notes on those that have just ended. A key is the hash
+ * of an ID, so that nobody can take over a session from a backup or an error message. Thread-safe.
  */
 final class SessionEntries {
-  private static final String SESSIONS = "__vertx.gossip.sessions";
-
-  /** For each recently deleted session, the key of its successor, or {@link #NO_SUCCESSOR}. */
-  private static final String ENDED = "__vertx.gossip.endedSessions";
-
+  // A note is one of these, or the key of the session's successor.
   private static final String NO_SUCCESSOR = "";
-  private static final long ENDED_MILLIS = 60_000;
+  private static final String MOVING = "?";
+
+  /** Covers the requests that a browser has sent before it received a new ID. */
+  private static final long NOTE_MILLIS = 15_000;
+
+  /** Outlasts the calls that follow a reservation. */
+  private static final long RESERVATION_MILLIS = 30_000;
+
   private static final long SUCCESSOR_WAIT_MILLIS = 1_000;
   private static final long MAX_PAUSE_MILLIS = 500;
 
-  private final MemberData data;
-  private final LongFunction<Future<?>> timer;
+  private final SessionHost host;
+  private final SessionLoop loop;
 
-  /**
-   * {@code SessionHandler} deletes the old ID of a regenerated session, and saves the session as
-   * soon as that has completed. These are the deleted entries, for that save.
-   */
-  private final Map<String, byte[]> deleted = Collections.synchronizedMap(Newest.added(32));
+  SessionEntries(SessionHost host, SessionLoop loop) {
+    this.host = host;
+    this.loop = loop;
+  }
 
-  SessionEntries(MemberData data, LongFunction<Future<?>> timer) {
-    this.data = data;
-    this.timer = timer;
+  static String key(String id) {
+    try {
+      byte[] hash = MessageDigest.getInstance("SHA-256").digest(id.getBytes(UTF_8));
+      return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError("Every JVM has SHA-256", e);
+    }
+  }
+
+  /** Whether a value of {@link SessionHost#find} shows that the session has got another ID. */
+  static boolean hasMoved(@Nullable Bytes found) {
+    return found != null
+        && !StoredSession.isEntry(found)
+        && !NO_SUCCESSOR.equals(Values.decode(found));
   }
 
   private Future<AsyncMap<String, byte[]>> sessions() {
-    return data.map(SESSIONS);
+    return host.data().map(StoredSession.MAP);
   }
 
-  private Future<AsyncMap<String, String>> ended() {
-    return data.map(ENDED);
+  private Future<AsyncMap<String, String>> notes() {
+    return host.data().map(StoredSession.ENDED_MAP);
   }
 
-  Future<byte @Nullable []> get(String id) {
-    return sessions().compose(map -> map.get(key(id)));
+  private static byte[] array(Bytes entry) {
+    return Values.decode(entry);
   }
 
-  /** Like {@link #get}, but waits for the write that the cookie announces. */
-  Future<byte @Nullable []> await(SessionCookie cookie) {
-    long pending = cookie.pendingMillis(data.now());
-    return get(cookie.id())
+  private static StoredSession decode(byte[] array) {
+    return StoredSession.decode(Values.encode(array));
+  }
+
+  Future<Void> put(String key, Bytes entry, long ttl) {
+    return sessions().compose(map -> map.put(key, array(entry), ttl));
+  }
+
+  /**
+   * Merges a change into a session that still exists.
+   *
+   * @param read an entry that the session has had
+   * @return the keys that were in conflict; empty if the session has ended
+   */
+  Future<Optional<List<String>>> merge(String key, Bytes read, SessionChange change) {
+    return host.merge(key, read, change)
         .compose(
-            entry ->
-                pending == 0
-                    ? Future.succeededFuture(entry)
-                    : isSettled(cookie, entry)
-                        .compose(
-                            settled ->
-                                settled ? Future.succeededFuture(entry) : poll(cookie, pending)));
+            attempt -> {
+              Bytes current = attempt.current();
+              if (!attempt.applied()) {
+                return compareAndSet(key, current == null ? null : array(current), change);
+              }
+              return Future.succeededFuture(
+                  Optional.of(
+                      current == null
+                          ? List.of()
+                          : change.conflicts(StoredSession.decode(current))));
+            });
   }
 
-  private Future<byte @Nullable []> poll(SessionCookie cookie, long millis) {
-    String id = cookie.id();
-    return poll(() -> get(id).compose(entry -> isSettled(cookie, entry)), millis, 1)
-        .compose(_ -> get(id));
-  }
-
-  private Future<Boolean> isSettled(SessionCookie cookie, byte @Nullable [] entry) {
-    if (entry != null) {
-      return Future.succeededFuture(StoredSession.versionOf(entry) >= cookie.version());
+  private Future<Optional<List<String>>> compareAndSet(
+      String key, byte @Nullable [] expected, SessionChange change) {
+    if (expected == null) {
+      return Future.succeededFuture(Optional.empty());
     }
-    return cookie.version() > 1
-        ? Future.succeededFuture(true)
-        : successor(cookie.id()).map(key -> key != null);
+    StoredSession stored = decode(expected);
+    if (change.isEmpty() && !stored.needsRenewal(change.time())) {
+      return Future.succeededFuture(Optional.of(List.of()));
+    }
+    byte[] merged = array(change.mergedInto(stored).encode());
+    return sessions()
+        .compose(map -> map.replaceIfPresent(key, expected, merged, stored.ttlMillis()))
+        .compose(
+            replaced ->
+                replaced
+                    ? Future.succeededFuture(Optional.of(change.conflicts(stored)))
+                    : sessions()
+                        .compose(map -> map.get(key))
+                        .compose(current -> compareAndSet(key, current, change)));
   }
 
-  /** Returns whether the condition became true in time. */
-  private Future<Boolean> poll(Supplier<Future<Boolean>> condition, long millis, long pause) {
+  /** Nothing waits for the note: a logout must also work at the size limit. */
+  Future<Void> delete(String key) {
+    return remove(key)
+        .onSuccess(
+            removed ->
+                removed.ifPresent(
+                    _ -> notes().compose(map -> map.put(key, NO_SUCCESSOR, NOTE_MILLIS))))
+        .mapEmpty();
+  }
+
+  /** Reserves the room for a session under its new key, and only then removes the old entry. */
+  Future<Optional<StoredSession>> beginMove(String oldKey, String key, StoredSession reservation) {
+    Future<?> noted =
+        notes().compose(map -> map.putIfAbsent(oldKey, MOVING, NOTE_MILLIS)).otherwiseEmpty();
+    return put(key, reservation.encode(), RESERVATION_MILLIS)
+        .compose(_ -> noted)
+        .compose(_ -> remove(oldKey))
+        .map(removed -> removed.map(SessionEntries::decode));
+  }
+
+  private Future<Optional<byte[]>> remove(String key) {
+    return sessions().compose(map -> map.remove(key)).map(Optional::ofNullable);
+  }
+
+  void moved(String oldKey, String key) {
+    notes().compose(map -> map.put(oldKey, key, NOTE_MILLIS));
+  }
+
+  /** Whether a removed session continues under another ID, or does so shortly. */
+  Future<Boolean> hasSuccessor(String key) {
+    return poll(
+        SUCCESSOR_WAIT_MILLIS,
+        () ->
+            notes()
+                .compose(map -> map.get(key))
+                .compose(
+                    note ->
+                        note == null || note.equals(NO_SUCCESSOR) || note.equals(MOVING)
+                            ? Future.succeededFuture(false)
+                            : sessions().compose(map -> map.get(note)).map(next -> next != null)));
+  }
+
+  /** Tests a condition after growing pauses, and returns whether it became true in time. */
+  Future<Boolean> poll(long millis, Supplier<Future<Boolean>> condition) {
+    return poll(millis, 1, condition);
+  }
+
+  private Future<Boolean> poll(long millis, long pause, Supplier<Future<Boolean>> condition) {
     long nextPause = Math.min(2 * pause, MAX_PAUSE_MILLIS);
-    return timer
-        .apply(pause)
+    return loop.timer(pause)
         .compose(_ -> condition.get())
         .compose(
             met ->
                 met || millis <= pause
                     ? Future.succeededFuture(met)
-                    : poll(condition, millis - pause, nextPause));
-  }
-
-  Future<Void> put(String id, byte[] entry, long ttl) {
-    return sessions().compose(map -> map.put(key(id), entry, ttl));
-  }
-
-  Future<Boolean> replace(String id, byte[] expected, byte[] entry, long ttl) {
-    return sessions().compose(map -> map.replaceIfPresent(key(id), expected, entry, ttl));
-  }
-
-  Future<Void> delete(String id) {
-    return remove(id).onSuccess(entry -> deleted.compute(id, (_, _) -> entry)).mapEmpty();
-  }
-
-  /** Deletes an entry, unless {@link #delete} has just done so, and returns it. */
-  Future<byte @Nullable []> take(String id) {
-    byte[] entry = deleted.remove(id);
-    return entry == null ? remove(id) : Future.succeededFuture(entry);
-  }
-
-  /** Nothing waits for the note in {@link #ENDED}: a logout must also work at the size limit. */
-  private Future<byte @Nullable []> remove(String id) {
-    return sessions()
-        .compose(map -> map.remove(key(id)))
-        .onSuccess(
-            entry -> {
-              if (entry != null) {
-                ended().compose(map -> map.putIfAbsent(key(id), NO_SUCCESSOR, ENDED_MILLIS));
-              }
-            });
-  }
-
-  void moved(String oldId, String newId) {
-    ended().compose(map -> map.put(key(oldId), key(newId), ENDED_MILLIS));
-  }
-
-  /** Whether a deleted session continues under another ID, or does so shortly. */
-  Future<Boolean> hasSuccessor(String id) {
-    return poll(
-        () ->
-            successor(id)
-                .compose(
-                    key ->
-                        key == null || key.equals(NO_SUCCESSOR)
-                            ? Future.succeededFuture(false)
-                            : sessions().compose(map -> map.get(key)).map(entry -> entry != null)),
-        SUCCESSOR_WAIT_MILLIS,
-        1);
-  }
-
-  private Future<@Nullable String> successor(String id) {
-    return ended().compose(map -> map.get(key(id)));
+                    : poll(millis - pause, nextPause, condition));
   }
 
   Future<Void> clear() {
@@ -156,14 +185,5 @@ final class SessionEntries {
 
   Future<Integer> size() {
     return sessions().compose(AsyncMap::size);
-  }
-
-  private static String key(String id) {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(id.getBytes(UTF_8));
-      return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("Every JVM has SHA-256", e);
-    }
   }
 }

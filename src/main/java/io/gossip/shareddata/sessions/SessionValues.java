@@ -30,18 +30,53 @@ final class SessionValues {
         : now;
   }
 
+  /**
+   * Checks that a value can be stored and read again.
+   *
+   * @throws IllegalArgumentException if it cannot
+   */
+  static void check(String key, Object value, int maxBytes) {
+    if (isInternal(value) && !(value instanceof Buffer)) {
+      return; // Encoding the holder of the user would detach it from its request.
+    }
+    Bytes encoded = encode(key, value);
+    if (encoded.length() > maxBytes) {
+      throw refusal(
+          key,
+          "its %d bytes exceed maxValueBytes (%d)".formatted(encoded.length(), maxBytes),
+          null);
+    }
+    if (value instanceof ClusterSerializable && !isFromVertx(value)) {
+      try {
+        Values.decode(encoded);
+      } catch (RuntimeException e) {
+        throw refusal(key, e.getMessage(), e);
+      }
+    }
+  }
+
+  private static boolean isFromVertx(Object value) {
+    return value.getClass().getPackageName().startsWith("io.vertx.");
+  }
+
+  private static boolean isInternal(Object value) {
+    return value instanceof ClusterSerializable
+        && isFromVertx(value)
+        && value.getClass().getPackageName().contains(".impl");
+  }
+
   private static Bytes encode(String key, Object value) {
     try {
-      String origin = value.getClass().getPackageName();
-      return value instanceof ClusterSerializable
-              && origin.startsWith("io.vertx.")
-              && origin.contains(".impl")
-          ? new SingleValue().write(value)
-          : Values.encode(value);
+      return isInternal(value) ? new SingleValue().write(value) : Values.encode(value);
     } catch (RuntimeException e) {
-      throw new IllegalArgumentException(
-          "Cannot store the session's key " + key + ": " + e.getMessage(), e);
+      throw refusal(key, e.getMessage(), e);
     }
+  }
+
+  private static IllegalArgumentException refusal(
+      String key, @Nullable String reason, @Nullable Throwable cause) {
+    return new IllegalArgumentException(
+        "Cannot store the session's key " + key + ": " + reason, cause);
   }
 
   static Object decode(String key, Bytes value) {

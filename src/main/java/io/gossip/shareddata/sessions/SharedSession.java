@@ -2,147 +2,159 @@ package io.gossip.shareddata.sessions;
 
 import io.gossip.member.Bytes;
 import io.vertx.core.Future;
-import io.vertx.core.shareddata.ClusterSerializable;
 import io.vertx.ext.auth.prng.VertxContextPRNG;
 import io.vertx.ext.web.Session;
 import io.vertx.ext.web.sstore.AbstractSession;
-import java.io.Serializable;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.LongSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One request's copy of a session, which knows how it differs from the stored one. */
 final class SharedSession extends AbstractSession {
-  /**
-   * The last read or write of this copy.
-   *
-   * @param entry the map's value at that time
-   * @param own the values of this copy at that time, without those merged from other requests
-   */
-  @SuppressWarnings("ArrayRecordComponent") // Origins are never compared.
-  record Origin(String id, byte[] entry, StoredSession stored, Map<String, Bytes> own) {}
+  private final SessionHost host;
 
-  private final LongSupplier clock;
-  private volatile @Nullable Origin origin;
-  private volatile long nextIssuedAt;
+  /** The strings that were read, which need no encoding while their keys still have them. */
+  private final Map<String, String> readTexts = new HashMap<>();
+
+  private volatile @Nullable SessionOrigin origin;
+  private volatile @Nullable SessionCookie cookie;
+
+  /** Whether the browser has another ID for this session, whose regeneration has failed. */
+  private final boolean restored;
+
+  private volatile boolean saving;
   private volatile String destroyedId = "";
+  private @Nullable String destroyedKey;
   private Future<Void> lastSave = Future.succeededFuture();
+  private Future<Void> lastChange = lastSave;
 
-  /** The holder of the user can be encoded only once, so a save reuses the check's encoding. */
-  private volatile @Nullable Map<String, Bytes> checked;
-
-  SharedSession(VertxContextPRNG random, LongSupplier clock, long timeout, int idLength) {
+  SharedSession(VertxContextPRNG random, SessionHost host, long timeout, int idLength) {
     super(random, timeout, idLength);
-    this.clock = clock;
+    this.host = host;
+    this.restored = false;
   }
 
-  SharedSession(VertxContextPRNG random, LongSupplier clock, Origin read) {
+  SharedSession(VertxContextPRNG random, SessionHost host, SessionOrigin read, boolean restored) {
     super(random);
-    this.clock = clock;
+    this.host = host;
     this.origin = read;
-    setId(read.id);
-    setTimeout(read.stored.timeout());
-    setLastAccessed(read.stored.writtenAt());
-    setVersion(read.stored.version());
-    Map<String, Object> data = super.data();
-    read.own.forEach((key, value) -> data.put(key, SessionValues.decode(key, value)));
+    this.cookie = new SessionCookie(read.id(), 1, read.seen().issuedAt());
+    this.restored = restored;
+    setId(read.id());
+    setTimeout(read.seen().timeout());
+    setLastAccessed(Math.abs(read.seen().writtenAt()));
+    setVersion(read.seen().version());
+    Map<String, Object> data = data();
+    read.values()
+        .forEach(
+            (key, encoded) -> {
+              Object value = SessionValues.decode(key, encoded);
+              data.put(key, value);
+              if (value instanceof String text) {
+                readTexts.put(key, text);
+              }
+            });
+  }
+
+  @Override
+  public Session put(String key, @Nullable Object value) {
+    return super.put(key, checked(key, value));
+  }
+
+  @Override
+  public Session putIfAbsent(String key, @Nullable Object value) {
+    return super.putIfAbsent(key, checked(key, value));
+  }
+
+  @Override
+  public Session computeIfAbsent(String key, Function<String, Object> value) {
+    return super.computeIfAbsent(key, value.andThen(computed -> checked(key, computed)));
   }
 
   /** Refuses at once what the save would refuse after the response. */
-  @Override
-  public Session put(String key, @Nullable Object value) {
-    if (value != null && !(value instanceof Serializable || value instanceof ClusterSerializable)) {
-      throw new IllegalArgumentException(
-          "The value of the session's key "
-              + key
-              + " must be Serializable or ClusterSerializable, was a "
-              + value.getClass().getName());
+  private @Nullable Object checked(String key, @Nullable Object value) {
+    if (value != null) {
+      SessionValues.check(key, value, host.maxValueBytes());
     }
-    return super.put(key, value);
-  }
-
-  @Override
-  public Map<String, Object> data() {
-    checked = null;
-    return super.data();
+    return value;
   }
 
   /** If the request uses the session again, that one inherits nothing. */
   @Override
-  public void destroy() {
+  public synchronized void destroy() {
     super.destroy();
     destroyedId = id();
+    if (origin instanceof SessionOrigin stored) {
+      destroyedKey = stored.key();
+    }
     origin = null;
   }
 
-  /**
-   * Also true if the values have changed, as for the cookie store of Vert.x Web: only then does
-   * {@code SessionHandler} send the cookie again. {@link #oldId} is {@code null} in that case.
-   */
   @Override
-  public boolean isRegenerated() {
-    Origin from = origin;
-    if (from == null || super.isRegenerated()) {
-      return super.isRegenerated();
-    }
-    try {
-      checked = encode();
-    } catch (RuntimeException reportedByTheSave) {
-      return false;
-    }
-    return differsFrom(from);
+  public Session regenerateId() {
+    saving = false;
+    return super.regenerateId();
   }
 
-  private boolean differsFrom(Origin from) {
-    Map<String, Bytes> values = checked;
-    return values != null && !values.equals(from.own);
+  /** Only then does {@code SessionHandler} send the cookie. */
+  @Override
+  public boolean isRegenerated() {
+    return restored || super.isRegenerated();
+  }
+
+  /** {@code SessionHandler} calls this when it begins a save. */
+  @Override
+  public void setAccessed() {
+    super.setAccessed();
+    saving = true;
+  }
+
+  /**
+   * Returns {@code null} during a save. {@code SessionHandler} would delete the old entry before it
+   * is known that the new one can be stored, and begin the save only after the response.
+   */
+  @Override
+  public @Nullable String oldId() {
+    return saving && !isDestroyed() ? null : super.oldId();
   }
 
   @Override
   public String value() {
-    Origin from = origin;
-    if (from == null || !from.id.equals(id())) {
-      return new SessionCookie(id(), 1, nextIssuedAt()).value();
-    }
-    StoredSession stored = from.stored;
-    return differsFrom(from)
-        ? new SessionCookie(id(), stored.version() + 1, nextIssuedAt()).value()
-        : new SessionCookie(id(), stored.version(), stored.issuedAt()).value();
+    return cookie().value();
   }
 
-  /** The time in the cookie of the next version. It is stored, so that {@link #value} is stable. */
-  long nextIssuedAt() {
-    if (nextIssuedAt == 0) {
-      nextIssuedAt = clock.getAsLong();
+  SessionCookie cookie() {
+    SessionCookie current = cookie;
+    if (current == null || !current.id().equals(id())) {
+      current = SessionCookie.issue(id(), host.data().now(), host.tag());
+      cookie = current;
     }
-    return nextIssuedAt;
+    return current;
   }
 
-  /** Returns the encoded values for a save. */
+  /** Encodes the values. Call it only for a save: it detaches the user from the request. */
   Map<String, Bytes> values() {
-    Map<String, Bytes> values = checked;
-    checked = null;
-    return values == null ? encode() : values;
-  }
-
-  private Map<String, Bytes> encode() {
-    Origin from = origin;
+    Map<String, Bytes> stored = origin instanceof SessionOrigin from ? from.values() : Map.of();
     Map<String, Bytes> values = new HashMap<>();
     if (!isEmpty()) {
-      super.data()
+      data()
           .forEach(
-              (key, value) ->
-                  values.put(
-                      key,
-                      SessionValues.encode(key, value, from == null ? null : from.own.get(key))));
+              (key, value) -> {
+                Bytes before = stored.get(key);
+                if (!value.equals(readTexts.get(key))) {
+                  readTexts.remove(key);
+                }
+                boolean unchanged = before != null && readTexts.containsKey(key);
+                values.put(key, unchanged ? before : SessionValues.encode(key, value, before));
+              });
     }
     return values;
   }
 
   /** Returns {@code null} if nothing is stored for this session. */
-  @Nullable Origin origin() {
+  @Nullable SessionOrigin origin() {
     return origin;
   }
 
@@ -150,17 +162,31 @@ final class SharedSession extends AbstractSession {
     return id.equals(destroyedId);
   }
 
-  void saved(Origin written) {
-    if (!wasDestroyed(written.id)) {
+  /** Returns the key of the entry that {@link #destroy} has ended, once. */
+  synchronized @Nullable String takeDestroyedKey() {
+    String key = destroyedKey;
+    destroyedKey = null;
+    return key;
+  }
+
+  synchronized void saved(SessionOrigin written) {
+    if (wasDestroyed(written.id())) {
+      destroyedKey = written.key();
+    } else {
       origin = written;
-      nextIssuedAt = 0;
-      setVersion(written.stored.version());
+      setVersion(written.seen().version());
     }
   }
 
   /** Runs the saves of this copy one after another, so that they do not conflict. */
-  synchronized Future<Void> inTurn(Supplier<Future<Void>> save) {
+  synchronized Future<Void> inTurn(boolean changes, Supplier<Future<Void>> save) {
     lastSave = lastSave.transform(_ -> save.get());
+    lastChange = changes ? lastSave : lastChange;
     return lastSave;
+  }
+
+  /** Whether a save that changes the session has begun, and not ended. */
+  synchronized boolean hasPendingChange() {
+    return !lastChange.isComplete();
   }
 }

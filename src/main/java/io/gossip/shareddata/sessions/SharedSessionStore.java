@@ -1,38 +1,61 @@
 package io.gossip.shareddata.sessions;
 
 import io.gossip.assembly.MemberData;
-import io.gossip.member.Bytes;
-import io.gossip.shareddata.sessions.SharedSession.Origin;
+import io.gossip.isolation.Contexts;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.auth.prng.VertxContextPRNG;
 import io.vertx.ext.web.Session;
+import io.vertx.ext.web.handler.SessionHandler;
 import io.vertx.ext.web.sstore.SessionStore;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides what a save of a session writes. A change is a compare-and-set on the entry that the
- * request has read, so it can neither undo another change nor bring back a deleted session.
- */
+/** Connects {@code SessionHandler} to the reads and saves of a member's sessions. */
 public final class SharedSessionStore implements SessionStore {
-  private final MemberData data;
+  private final SessionHost host;
   private final SessionEntries entries;
+  private final SessionReads reads;
   private final VertxContextPRNG random;
 
-  /** The timer completes after the given milliseconds. */
-  SharedSessionStore(MemberData data, LongFunction<Future<?>> timer, VertxContextPRNG random) {
-    this.data = data;
-    this.entries = new SessionEntries(data, timer);
+  /** The cookie for which the running listener has just been told that it has no session. */
+  private final ScopedValue<String> missed = ScopedValue.newInstance();
+
+  private record VertxLoop(Vertx vertx) implements SessionLoop {
+    @Override
+    public Future<?> timer(long millis) {
+      return vertx.timer(millis);
+    }
+
+    @Override
+    public <T> Future<T> resume(Future<T> result) {
+      return Contexts.onCurrent(vertx, result);
+    }
+  }
+
+  SharedSessionStore(SessionHost host, SessionLoop loop, VertxContextPRNG random) {
+    this.host = host;
+    this.entries = new SessionEntries(host, loop);
+    this.reads = new SessionReads(host, entries, loop);
     this.random = random;
   }
 
   /** Returns the interface, so that the JVM can verify a caller without loading vertx-web. */
   public static SessionStore create(Vertx vertx, MemberData data) {
-    return new SharedSessionStore(data, vertx::timer, VertxContextPRNG.current(vertx));
+    return of(vertx, data);
+  }
+
+  /** Returns the handler of a new store. */
+  public static SessionHandler createHandler(Vertx vertx, MemberData data) {
+    return new SharedSessionHandler(of(vertx, data));
+  }
+
+  private static SharedSessionStore of(Vertx vertx, MemberData data) {
+    SessionHost host = ((SessionHost.Source) data).sessions();
+    return new SharedSessionStore(host, new VertxLoop(vertx), VertxContextPRNG.current(vertx));
   }
 
   @Override
@@ -40,7 +63,7 @@ public final class SharedSessionStore implements SessionStore {
     return this;
   }
 
-  /** {@link #get} waits itself, and only if a write is under way. */
+  /** {@link #get} waits itself, and only if a save is under way. */
   @Override
   public long retryTimeout() {
     return 0;
@@ -53,43 +76,71 @@ public final class SharedSessionStore implements SessionStore {
 
   @Override
   public Session createSession(long timeout, int length) {
-    return new SharedSession(random, data::now, timeout, length);
+    return new SharedSession(random, host, timeout, length);
   }
 
+  /**
+   * {@code SessionHandler} asks again at once for a missing session, which needs no second read.
+   */
   @Override
   public Future<@Nullable Session> get(String cookieValue) {
+    if (missed.isBound() && missed.get().equals(cookieValue)) {
+      return Future.succeededFuture();
+    }
     SessionCookie cookie = SessionCookie.parse(cookieValue);
-    return entries
-        .await(cookie)
+    Promise<@Nullable Session> result = Promise.promise();
+    reads
+        .find(cookie)
         .map(
-            entry -> {
-              if (entry == null) {
-                return null;
+            origin ->
+                origin == null
+                    ? null
+                    : new SharedSession(random, host, origin, !origin.id().equals(cookie.id())))
+        .onComplete(
+            (session, failure) -> {
+              if (session == null && failure == null) {
+                ScopedValue.where(missed, cookieValue).run(result::complete);
+              } else {
+                result.complete(session, failure);
               }
-              StoredSession stored = StoredSession.decode(entry);
-              Origin read = new Origin(cookie.id(), entry, stored, stored.values());
-              return new SharedSession(random, data::now, read);
             });
+    return result.future();
   }
 
-  /** Receives {@code null} before each save of a changed session that has kept its ID. */
+  /**
+   * Waits for the saves of a session on the members with these tags.
+   *
+   * @param cookieValue may have a signature after it
+   */
+  Future<?> awaitSaves(String cookieValue, Collection<Integer> tags) {
+    return reads.awaitSaves(SessionEntries.key(cookieValue.split("-", 2)[0]), tags);
+  }
+
+  int tag() {
+    return host.tag();
+  }
+
+  /**
+   * Follows this member's saves of the session, of which the first could otherwise create it again.
+   *
+   * @param id {@code null} before the save of a regenerated session
+   */
   @Override
   public Future<Void> delete(@Nullable String id) {
-    return id == null ? Future.succeededFuture() : entries.delete(SessionCookie.parse(id).id());
+    if (id == null) {
+      return Future.succeededFuture();
+    }
+    String key = SessionEntries.key(SessionCookie.parse(id).id());
+    return reads.awaitSaves(key, List.of()).compose(_ -> entries.delete(key));
   }
 
   @Override
   public Future<Void> put(Session session) {
-    if (!(session instanceof SharedSession own)) {
-      return Future.failedFuture(
-          new IllegalArgumentException(
-              "session must come from this store, was a " + session.getClass().getName()));
-    }
-    try {
-      return own.inTurn(new Save(own, own.id(), own.values())::run);
-    } catch (RuntimeException unencodable) {
-      return Future.failedFuture(unencodable);
-    }
+    return session instanceof SharedSession own
+        ? new SessionSave(host, entries, own).start()
+        : Future.failedFuture(
+            new IllegalArgumentException(
+                "session must come from this store, was a " + session.getClass().getName()));
   }
 
   @Override
@@ -105,115 +156,4 @@ public final class SharedSessionStore implements SessionStore {
   /** The sessions belong to the cluster, and the store holds nothing else. */
   @Override
   public void close() {}
-
-  private final class Save {
-    private final SharedSession session;
-    private final String id;
-    private final Map<String, Bytes> values;
-
-    Save(SharedSession session, String id, Map<String, Bytes> values) {
-      this.session = session;
-      this.id = id;
-      this.values = values;
-    }
-
-    Future<Void> run() {
-      if (session.wasDestroyed(id)) {
-        return Future.succeededFuture();
-      }
-      Origin from = session.origin();
-      if (from == null) {
-        return create(values);
-      }
-      SessionChange change = new SessionChange(from.own(), values);
-      if (!from.id().equals(id)) {
-        return move(from, change);
-      }
-      return change.isEmpty() ? renew(from) : update(from.entry(), from.stored(), change);
-    }
-
-    private Origin next(int version, long issuedAt, Map<String, Bytes> stored) {
-      StoredSession written =
-          new StoredSession(version, issuedAt, session.timeout(), data.now(), stored);
-      return new Origin(id, written.encode(), written, values);
-    }
-
-    private Future<Void> create(Map<String, Bytes> stored) {
-      Origin next = next(1, session.nextIssuedAt(), stored);
-      return entries
-          .put(id, next.entry(), next.stored().ttlMillis())
-          .onSuccess(_ -> session.saved(next));
-    }
-
-    private Future<Boolean> replace(byte[] expected, Origin next) {
-      return entries
-          .replace(id, expected, next.entry(), next.stored().ttlMillis())
-          .onSuccess(
-              replaced -> {
-                if (replaced) {
-                  session.saved(next);
-                }
-              });
-    }
-
-    /** If the entry has changed, the other write has renewed it, or the session has ended. */
-    private Future<Void> renew(Origin from) {
-      StoredSession stored = from.stored();
-      return stored.needsRenewal(data.now())
-          ? replace(from.entry(), next(stored.version(), stored.issuedAt(), stored.values()))
-              .mapEmpty()
-          : Future.succeededFuture();
-    }
-
-    private Future<Void> update(byte[] entry, StoredSession stored, SessionChange change) {
-      Map<String, Bytes> merged = change.mergedInto(stored.values());
-      return replace(entry, next(stored.version() + 1, session.nextIssuedAt(), merged))
-          .compose(
-              replaced -> replaced ? report(change.conflicts(stored.values())) : retry(change));
-    }
-
-    private Future<Void> retry(SessionChange change) {
-      return entries
-          .get(id)
-          .compose(
-              entry ->
-                  entry == null
-                      ? Future.failedFuture(
-                          new IllegalStateException(
-                              "Cannot change the session: during this request, it has expired, or another request has destroyed it or regenerated its ID"))
-                      : update(entry, StoredSession.decode(entry), change));
-    }
-
-    /**
-     * Stores a session whose ID was regenerated. It inherits the values under its old ID, unless
-     * that session has ended meanwhile.
-     */
-    private Future<Void> move(Origin from, SessionChange change) {
-      return entries
-          .take(from.id())
-          .compose(
-              entry -> {
-                if (entry == null) {
-                  // As after a double click on a login button, another request may have moved it.
-                  return entries
-                      .hasSuccessor(from.id())
-                      .compose(moved -> create(moved ? values : change.forcedInto(Map.of())));
-                }
-                Map<String, Bytes> stored = StoredSession.decode(entry).values();
-                return create(change.mergedInto(stored))
-                    .onSuccess(_ -> entries.moved(from.id(), id))
-                    .compose(_ -> report(change.conflicts(stored)));
-              });
-    }
-  }
-
-  private static Future<Void> report(List<String> conflicts) {
-    return conflicts.isEmpty()
-        ? Future.succeededFuture()
-        : Future.failedFuture(
-            new IllegalStateException(
-                "Cannot change the session's keys "
-                    + conflicts
-                    + ": a concurrent request has changed them first. The other keys are stored"));
-  }
 }

@@ -12,6 +12,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.ClusterSerializable;
 import io.vertx.ext.web.Session;
 import io.vertx.ext.web.sstore.SessionStore;
 import java.util.ArrayList;
@@ -21,10 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeoutException;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
-/** Two stores on the same maps, which the tests call in the way that SessionHandler does. */
+/** Two members on the same maps, which the tests call in the way that SessionHandler does. */
 class SessionStoreTest {
   private static final Vertx VERTX = Vertx.vertx();
   private static final long TIMEOUT = 1_800_000;
@@ -42,6 +44,7 @@ class SessionStoreTest {
 
   private static Response respond(SessionStore store, Session session) {
     boolean regenerated = session.isRegenerated();
+    session.setAccessed();
     String cookie = session.value();
     Future<Void> deleted = regenerated ? store.delete(session.oldId()) : Future.succeededFuture();
     return new Response(cookie, deleted.compose(_ -> store.put(session)));
@@ -64,22 +67,37 @@ class SessionStoreTest {
   }
 
   @Test
-  void theNextRequestWaitsForTheWriteOfTheLastResponse() throws Exception {
-    String anonymous = create(Map.of("cart", 1));
+  void theNextRequestWaitsForANewIdWhateverTheClocks() throws Exception {
+    Session reused = await(here.get(create(Map.of("cart", 1))));
+    reused.destroy();
     List<Session> logins =
         List.of(
-            here.createSession(TIMEOUT),
-            await(here.get(anonymous)),
-            await(here.get(create(Map.of()))).regenerateId());
+            here.createSession(TIMEOUT), reused, await(here.get(create(Map.of()))).regenerateId());
+
     for (Session login : logins) {
       Promise<Void> release = data.delayWrites();
-      Future<Session> next = there.get(respond(here, login.put("user", "ada")).cookie);
+      String cookie = respond(here, login.put("user", "ada")).cookie;
+      data.clock.addAndGet(40_000);
+      Future<Session> next = there.get(cookie);
       await(VERTX.timer(20));
       assertThat(next.isComplete()).isFalse();
-
       release.complete();
-      assertThat(await(next).data()).contains(entry("user", "ada"));
+      assertThat(await(next).data()).containsOnly(entry("user", "ada"));
     }
+  }
+
+  @Test
+  void aChangeKeepsTheCookieAndItsMemberWaitsForIt() throws Exception {
+    String cookie = create(Map.of());
+    Session session = await(there.get(cookie)).put("cart", 1);
+    assertThat(session.isRegenerated()).isFalse();
+
+    Promise<Void> release = data.delayWrites();
+    assertThat(respond(there, session).cookie).isEqualTo(cookie);
+    Future<Session> next = there.get(cookie);
+    release.complete();
+
+    assertThat(await(next).data()).containsOnly(entry("cart", 1));
   }
 
   @Test
@@ -88,16 +106,46 @@ class SessionStoreTest {
     await(here.delete(loggedOut));
     data.delayWrites().fail("refused");
     String refused = respond(here, here.createSession(TIMEOUT)).cookie;
-    data.reads.set(0);
 
-    assertThat(await(there.get(loggedOut))).isNull();
-    assertThat(data.reads.getAndSet(0)).isEqualTo(2);
-    data.clock.addAndGet(10_000);
     for (String cookie :
-        List.of(refused, "a-1-" + (data.now() + 10_001), "a-1-" + "9".repeat(30))) {
+        List.of(loggedOut, refused, "a-1-" + data.now(), "a-1-" + "9".repeat(30))) {
+      data.reads.set(0);
       assertThat(await(there.get(cookie))).isNull();
-      assertThat(data.reads.getAndSet(0)).isEqualTo(1);
+      assertThat(data.reads).as("reads of two maps").hasValueLessThanOrEqualTo(4);
     }
+  }
+
+  @Test
+  void aRefusedLoginLeadsBackToTheOldSession() throws Exception {
+    String cookie = create(Map.of("cart", 1));
+    Session login = await(here.get(cookie)).regenerateId().put("user", "ada");
+    assertThat(cookie).startsWith(login.oldId());
+    data.delayWrites().fail("refused");
+
+    Response refused = respond(here, login);
+    assertThatThrownBy(() -> await(refused.saved)).hasMessageContaining("refused");
+    Session next = await(there.get(refused.cookie));
+
+    assertThat(next.data()).containsOnly(entry("cart", 1));
+    assertThat(next.isRegenerated()).isTrue();
+    assertThat(save(there, next)).isEqualTo(cookie);
+    assertThat(read(cookie)).containsOnly(entry("cart", 1));
+  }
+
+  @Test
+  void theOldIdHasNoValuesAndKeepsNoneButGetsNoNewCookie() throws Exception {
+    String old = create(Map.of("cart", 1));
+    String current = save(here, await(here.get(old)).regenerateId().put("user", "ada"));
+
+    Session late = await(there.get(old));
+    assertThat(late.data()).isEmpty();
+    assertThat(late.isRegenerated()).isFalse();
+    assertThat(save(there, late)).isEqualTo(old);
+    assertThatThrownBy(() -> save(there, late.put("cart", 2)))
+        .hasMessageContaining("regenerated its ID");
+    assertThat(await(there.get(late.id()))).isNull();
+    assertThat(read(save(there, await(there.get(old)).regenerateId()))).isEmpty();
+    assertThat(read(current)).containsOnly(entry("cart", 1), entry("user", "ada"));
   }
 
   @Test
@@ -166,12 +214,13 @@ class SessionStoreTest {
     Session first = await(here.get(cookie));
     Session second = await(there.get(cookie));
     save(there, await(there.get(cookie)).put("theme", "dark"));
+    int sessions = await(there.size());
 
     assertThat(read(save(here, first.regenerateId().put("user", "ada"))))
         .containsOnly(entry("cart", 1), entry("theme", "dark"), entry("user", "ada"));
     assertThat(read(save(there, second.regenerateId().put("user", "ada"))))
         .containsOnly(entry("cart", 1), entry("user", "ada"));
-    assertThat(await(there.get(cookie))).isNull();
+    assertThat(await(there.size())).isEqualTo(sessions + 1);
   }
 
   @Test
@@ -218,7 +267,8 @@ class SessionStoreTest {
       assertThat(session.isRegenerated()).isFalse();
       assertThat(save(there, session)).isEqualTo(cookie);
       if (!data.writes.isEmpty()) {
-        expiry = now + (Long) data.writes.removeFirst().arguments().getLast();
+        expiry = now + (Long) data.writes.getLast().arguments().getLast();
+        data.writes.clear();
         renewals++;
       }
       assertThat(expiry - now).isBetween(TIMEOUT + TIMEOUT / 20, TIMEOUT + TIMEOUT / 10);
@@ -226,13 +276,50 @@ class SessionStoreTest {
     assertThat(renewals).isBetween(45, 60);
   }
 
-  @Test
-  void aValueThatCannotBeStoredNamesItsKey() {
-    Session session = here.createSession(TIMEOUT);
+  /** It lacks the constructor that reading it needs. */
+  private record Unreadable(int number) implements ClusterSerializable {
+    @Override
+    public void writeToBuffer(Buffer buffer) {
+      buffer.appendInt(number);
+    }
 
-    assertThatThrownBy(() -> session.put("socket", new Object()))
-        .hasMessageContaining("key socket must be Serializable or ClusterSerializable");
-    session.put("sockets", new ArrayList<>(List.of(new Object())));
+    @Override
+    public int readFromBuffer(int position, Buffer buffer) {
+      return position + Integer.BYTES;
+    }
+  }
+
+  @Test
+  void aValueThatCannotBeStoredIsRefusedAtOnceAndNamesItsKey() {
+    Session session = here.createSession(TIMEOUT);
+    for (Object value :
+        List.of(
+            new Object(),
+            Thread.State.NEW,
+            List.of(Thread.State.NEW),
+            JsonObject.of("socket", new Object()),
+            new Unreadable(1),
+            "x".repeat(1_000),
+            Buffer.buffer(new byte[1_000]))) {
+      for (ThrowingCallable put :
+          List.<ThrowingCallable>of(
+              () -> session.put("role", value),
+              () -> session.putIfAbsent("role", value),
+              () -> session.computeIfAbsent("role", _ -> value))) {
+        assertThatThrownBy(put)
+            .isInstanceOf(IllegalArgumentException.class)
+            .hasMessageStartingWith("Cannot store the session's key role: ");
+      }
+    }
+    assertThat(session.isEmpty()).isTrue();
+  }
+
+  @Test
+  void aValueThatIsSpoiledAfterItsPutFailsTheSave() {
+    List<Object> sockets = new ArrayList<>();
+    Session session = here.createSession(TIMEOUT).put("sockets", sockets);
+    sockets.add(new Object());
+
     assertThatThrownBy(() -> save(here, session))
         .hasMessageContaining("Cannot store the session's key sockets");
   }

@@ -1,6 +1,6 @@
 package io.gossip.shareddata.sessions;
 
-import io.gossip.assembly.MemberData;
+import io.gossip.member.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Maps whose writes a test can delay and inspect, with a clock that only the test moves. */
-final class SlowData implements MemberData {
+final class SlowData implements SessionHost.Source {
   private static final Set<String> READS = Set.of("get", "size");
 
   record Write(String method, List<Object> arguments) {}
@@ -27,6 +27,7 @@ final class SlowData implements MemberData {
   /** The writes to the sessions, in the order of their calls. */
   final List<Write> writes = new CopyOnWriteArrayList<>();
 
+  private final List<PendingSaves> members = new CopyOnWriteArrayList<>();
   private final Vertx vertx;
   private volatile Future<Void> open = Future.succeededFuture();
 
@@ -39,6 +40,27 @@ final class SlowData implements MemberData {
     Promise<Void> release = Promise.promise();
     open = release.future();
     return release;
+  }
+
+  /** Returns another member on the same maps, which can ask the others. */
+  @Override
+  public SessionHost sessions() {
+    members.add(new PendingSaves());
+    return new Member(this, members.getLast(), members.size() - 1);
+  }
+
+  private record Member(SlowData data, PendingSaves saves, int tag) implements SessionHost {
+    @Override
+    public List<Future<Bytes>> ask(int other, Bytes request) {
+      return other == tag || other >= data.members.size()
+          ? List.of()
+          : List.of(data.members.get(other).handle("", request, 0));
+    }
+
+    @Override
+    public int maxValueBytes() {
+      return 1_000;
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.gossip.shareddata.raft.client;
 
 import io.gossip.shareddata.raft.data.Answers;
 import io.gossip.shareddata.raft.data.Capacity;
+import io.gossip.shareddata.raft.data.DataKind;
 import io.gossip.shareddata.raft.data.DataStateMachine;
 import io.gossip.shareddata.raft.model.Limits;
 import io.gossip.shareddata.raft.model.Operation;
@@ -338,17 +339,19 @@ public final class Requests {
    * Health shows this message to other members, and a counter or lock is often named after a user.
    */
   private static RuntimeException full(Operation operation) {
-    String what =
-        switch (operation.kind()) {
-          case ADD, SET_IF -> "create a counter";
-          case LOCK -> "request a lock";
-          default -> "write to map " + operation.name();
-        };
+    String full =
+        ": the shared data has reached the leader's maxDataBytes. Remove entries, set counters to 0, release locks, or raise the limit";
+    String noRoom = " have filled their room in the leader's maxDataBytes. Shorten their ";
     return new RejectedExecutionException(
-        "Cannot "
-            + what
-            + ": the shared data has reached the leader's maxDataBytes. Remove entries, set"
-            + " counters to 0, release locks, or raise the limit");
+        switch (DataKind.of(operation)) {
+          case COUNTERS -> "Cannot create a counter" + full;
+          case LOCKS -> "Cannot request a lock" + full;
+          case MAPS -> "Cannot write to map " + operation.name() + full;
+          case SESSIONS ->
+              "Cannot store a session: sessions" + noRoom + "timeout, or raise the limit";
+          case WINDOWS ->
+              "Cannot start a window: rate limits" + noRoom + "windows, or raise the limit";
+        });
   }
 
   /** Replicas keep the outcome of a write until a later write shows that it has arrived. */

@@ -1,5 +1,6 @@
 package io.gossip.shareddata.raft.data;
 
+import io.gossip.member.Bytes;
 import io.gossip.shareddata.raft.model.Operation;
 import io.gossip.shareddata.raft.model.Operation.Kind;
 import io.gossip.shareddata.raft.model.Outcome;
@@ -7,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Enforces {@code maxDataBytes}.
+ * Enforces {@code maxDataBytes}, as {@link DataKind} divides it.
  *
  * <p>A refusal has to go through the log, because another copy of the same request may have been
  * applied already or may still arrive. The leader therefore replaces the request with a write to a
@@ -23,14 +24,6 @@ public final class Capacity {
   public static final String REFUSALS = "__vertx.gossip.refusedWrites";
 
   private static final long IMPOSSIBLE_COUNT = -1;
-
-  /**
-   * Counters, locks and remembered outcomes may each take this fraction of the limit however full
-   * the maps are. They come and go in routine work: a counter that returns to zero is a new one.
-   */
-  private static final int RESERVE_DIVISOR = 16;
-
-  private static final long MIN_RESERVE_BYTES = 256 * 1024;
 
   /** The small records of scheduled jobs and exclusive keyed services. */
   private static final Set<String> OWN_MAPS = Set.of("__vertx.gossip.jobs", "gossip.keyed");
@@ -71,26 +64,40 @@ public final class Capacity {
   /** The state is searched only near the limit. */
   private static boolean fits(
       Operation operation, DataStateMachine state, long limit, PendingGrowth pending) {
-    long reserve = Math.max(MIN_RESERVE_BYTES, limit / RESERVE_DIVISOR);
-    long answers = state.answerBytes() - reserve;
+    // Remembered outcomes count only beyond their own reserve.
+    long answers = state.answerBytes() - DataKind.routineReserve(limit);
     if (answers > 0) {
       answers -= state.answerBytesConfirmedBy(operation.caller());
     }
-    long free = Math.max(0, limit - state.bytes() - pending.bytes() - Math.max(0, answers));
+    DataKind kind = DataKind.of(operation);
+    long room =
+        kind.room(
+            limit,
+            state.countedBytes(kind) + pending.bytes(kind),
+            state.countedBytes() + pending.bytes() + Math.max(0, answers));
     String name = operation.name();
-    return switch (operation.kind()) {
-      case LOCK ->
-          LockTable.bytes(name, operation.caller())
-                  <= Math.max(free, reserve - state.lockBytes() - pending.lockBytes())
+    return switch (kind) {
+      case LOCKS ->
+          LockTable.bytes(name, operation.caller()) <= room
               || OWN_LOCK_PREFIXES.stream().anyMatch(name::startsWith);
-      case ADD, SET_IF ->
-          Counters.bytes(name)
-                  <= Math.max(free, reserve - state.counters().bytes() - pending.counterBytes())
-              || !pending.createsCounter(operation, state);
-      default ->
-          MapStore.maxGrowth(operation) <= free
+      case COUNTERS -> Counters.bytes(name) <= room || !pending.createsCounter(operation, state);
+      case MAPS, SESSIONS, WINDOWS ->
+          MapStore.maxGrowth(operation) <= room
               || OWN_MAPS.contains(name)
-              || state.growth(operation) <= free;
+              || state.growth(operation) <= room;
     };
+  }
+
+  /**
+   * The keys of the unconfirmed sessions that exceed the room that is left for sessions, oldest
+   * first. Such sessions do not count towards the limit, so that they never cause a refusal.
+   */
+  public static List<Bytes> evictable(DataStateMachine state, long limit, int most) {
+    if (state.countedBytes() == state.bytes()) {
+      return List.of();
+    }
+    DataKind kind = DataKind.SESSIONS;
+    return state.unconfirmedBeyond(
+        kind.room(limit, state.countedBytes(kind), state.countedBytes()), most);
   }
 }

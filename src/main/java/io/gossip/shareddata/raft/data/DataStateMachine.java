@@ -19,6 +19,7 @@ import io.gossip.shareddata.raft.model.SnapshotRecord.Header;
 import io.gossip.shareddata.raft.model.SnapshotRecord.Life;
 import io.gossip.shareddata.raft.model.SnapshotRecord.LockRequest;
 import io.gossip.shareddata.raft.model.SnapshotRecord.MapEntry;
+import io.gossip.shareddata.sessions.format.StoredSession;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -180,7 +181,24 @@ public final class DataStateMachine {
   public Map<String, Long> callers() {
     Map<String, Long> lives = new LinkedHashMap<>();
     callers.forEach((node, asked) -> lives.put(node, asked.life));
+    lives.remove(Caller.NONE.node());
     return lives;
+  }
+
+  /** A life in which the leader can number its own writes to a map from 1. */
+  public long nextLifeOfLeader() {
+    Asked asked = callers.get(Caller.NONE.node());
+    return 1
+        + (asked == null ? gone.getOrDefault(Caller.NONE.node(), Gone.NEVER).life : asked.life);
+  }
+
+  /** Whether a request would take effect now, as opposed to being a late or repeated one. */
+  public boolean isNew(Caller caller) {
+    Asked asked = callers.get(caller.node());
+    return caller.life() > gone.getOrDefault(caller.node(), Gone.NEVER).life
+        && (asked == null
+            || asked.life < caller.life()
+            || (caller.number() >= asked.oldest && asked.answers.get(caller.number()) == null));
   }
 
   /** The holder of each held lock, in the order of the locks' names. */
@@ -221,8 +239,27 @@ public final class DataStateMachine {
     return maps.bytes() + counters.bytes() + locks.bytes();
   }
 
-  long lockBytes() {
-    return locks.bytes();
+  /** The part of {@link #bytes} that counts towards the limit: all but unconfirmed sessions. */
+  long countedBytes() {
+    return bytes() - maps.unconfirmedBytes();
+  }
+
+  long countedBytes(DataKind kind) {
+    return switch (kind) {
+      case COUNTERS -> counters.bytes();
+      case LOCKS -> locks.bytes();
+      case WINDOWS -> maps.bytes(DataKind.WINDOWS_MAP);
+      case SESSIONS -> sessionBytes() - maps.unconfirmedBytes();
+      case MAPS -> maps.bytes() - sessionBytes() - countedBytes(DataKind.WINDOWS);
+    };
+  }
+
+  private long sessionBytes() {
+    return maps.bytes(StoredSession.MAP) + maps.bytes(StoredSession.ENDED_MAP);
+  }
+
+  List<Bytes> unconfirmedBeyond(long room, int most) {
+    return maps.unconfirmedBeyond(room, most);
   }
 
   /** The heap that the outcomes of requests take until their callers have confirmed them. */
@@ -322,7 +359,14 @@ public final class DataStateMachine {
     String name = operation.name();
     NavigableMap<Bytes, Entry> map = maps.map(name);
     return switch (operation.kind()) {
-      case GET -> Outcome.of(value(map.get(operation.key())));
+      case GET -> {
+        Entry entry = map.get(operation.key());
+        yield Outcome.of(
+            value(
+                entry != null || operation.otherMap().isEmpty()
+                    ? entry
+                    : maps.map(operation.otherMap()).get(operation.key())));
+      }
       case SIZE -> Outcome.of(true, map.size());
       case ENTRIES -> Listing.page(operation, map);
       case COUNT -> Outcome.of(true, counters.get(name));

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * no map entries. Read it on the host's thread, in the turn in which it was obtained.
  */
 public final class Inventory {
-  /** A map that has entries. Its bytes are those that count toward {@code maxDataBytes}. */
+  /** A map that has entries. Its bytes are the heap that it takes. */
   public record MapSize(String name, int entries, long bytes) {}
 
   /** A counter that is not zero. */
@@ -22,7 +22,17 @@ public final class Inventory {
     this.state = state;
   }
 
+  /** What counts towards {@code maxDataBytes}. */
   public long bytes() {
+    return state.countedBytes();
+  }
+
+  public long bytes(DataKind kind) {
+    return state.countedBytes(kind);
+  }
+
+  /** Like {@link #bytes()}, with the sessions whose cookie has not come back. */
+  public long storedBytes() {
     return state.bytes();
   }
 

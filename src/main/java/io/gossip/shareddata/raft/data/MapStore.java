@@ -3,9 +3,12 @@ package io.gossip.shareddata.raft.data;
 import io.gossip.member.Bytes;
 import io.gossip.shareddata.raft.model.HeapSize;
 import io.gossip.shareddata.raft.model.Operation;
+import io.gossip.shareddata.sessions.format.StoredSession;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -29,6 +32,11 @@ final class MapStore {
   /** Keys are sorted, so that a listing can continue from its last key on any replica. */
   private static final NavigableMap<Bytes, Entry> EMPTY =
       Collections.unmodifiableNavigableMap(new TreeMap<>(MapStore::compare));
+
+  private static final Comparator<Entry> BY_EXPIRY =
+      Comparator.comparingLong(Entry::expiresAt)
+          .thenComparing(Entry::map)
+          .thenComparing(Entry::key, MapStore::compare);
 
   /** An entry. {@code expiresAt} is {@link Long#MAX_VALUE} if it has no TTL. */
   static final class Entry {
@@ -75,12 +83,12 @@ final class MapStore {
   private final Map<String, NamedMap> maps = new TreeMap<>();
 
   /** Exactly the entries that have a TTL. */
-  private final NavigableSet<Entry> expiring =
-      new TreeSet<>(
-          Comparator.comparingLong(Entry::expiresAt)
-              .thenComparing(Entry::map)
-              .thenComparing(Entry::key, MapStore::compare));
+  private final NavigableSet<Entry> expiring = new TreeSet<>(BY_EXPIRY);
 
+  /** The sessions whose cookie has not come back. */
+  private final NavigableSet<Entry> unconfirmed = new TreeSet<>(BY_EXPIRY);
+
+  private long unconfirmedBytes;
   private long bytes;
   private long entries;
 
@@ -125,6 +133,37 @@ final class MapStore {
     return bytes;
   }
 
+  long bytes(String name) {
+    NamedMap map = maps.get(name);
+    return map == null ? 0 : map.bytes;
+  }
+
+  long unconfirmedBytes() {
+    return unconfirmedBytes;
+  }
+
+  /**
+   * The keys of the oldest unconfirmed sessions, without which the others fit into the room.
+   *
+   * @param most the limit of their number
+   */
+  List<Bytes> unconfirmedBeyond(long room, int most) {
+    List<Bytes> keys = new ArrayList<>();
+    long left = unconfirmedBytes;
+    for (Entry entry : unconfirmed) {
+      if (left <= room || keys.size() == most) {
+        break;
+      }
+      keys.add(entry.key);
+      left -= size(entry);
+    }
+    return keys;
+  }
+
+  private static boolean isUnconfirmed(Entry entry) {
+    return entry.map.equals(StoredSession.MAP) && StoredSession.isUnconfirmed(entry.value);
+  }
+
   Stream<Inventory.MapSize> sizes() {
     return maps.values().stream()
         .map(map -> new Inventory.MapSize(map.name, map.entries.size(), map.bytes));
@@ -158,6 +197,10 @@ final class MapStore {
     if (expiresAt != Long.MAX_VALUE) {
       expiring.add(entry);
     }
+    if (isUnconfirmed(entry)) {
+      unconfirmed.add(entry);
+      unconfirmedBytes += size(entry);
+    }
   }
 
   /** Adds 1 to the number in the last eight bytes of a value, without searching any tree. */
@@ -181,6 +224,9 @@ final class MapStore {
     if (entry != null) {
       account(map, -size(entry));
       entries--;
+      if (isUnconfirmed(entry) && unconfirmed.remove(entry)) {
+        unconfirmedBytes -= size(entry);
+      }
       if (entry.expiresAt != Long.MAX_VALUE) {
         boolean listed = expiring.remove(entry);
         assert listed : "an entry of " + map.name + " would never have expired";

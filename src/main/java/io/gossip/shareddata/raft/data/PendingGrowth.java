@@ -2,38 +2,48 @@ package io.gossip.shareddata.raft.data;
 
 import io.gossip.shareddata.raft.model.Operation;
 import io.gossip.shareddata.raft.model.Operation.Kind;
+import io.gossip.shareddata.sessions.format.StoredSession;
+import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /** The most that the leader's uncommitted writes can add to the maps, counters and locks. */
 public final class PendingGrowth {
   private final Set<String> newCounters = new HashSet<>();
-  private long mapBytes;
-  private long counterBytes;
-  private long lockBytes;
+  private final Map<DataKind, Long> bytes = new EnumMap<>(DataKind.class);
+  private long total;
 
   /** Counts a write, and returns the action to run once it has been applied or has failed. */
   public Runnable add(Operation write, DataStateMachine state) {
-    if (write.kind().stores()) {
-      long bytes = MapStore.maxGrowth(write);
-      mapBytes += bytes;
-      return () -> mapBytes -= bytes;
-    }
     String name = write.name();
+    if (write.kind().stores()) {
+      DataKind kind = DataKind.of(write);
+      boolean counts = kind != DataKind.SESSIONS || !StoredSession.isUnconfirmed(write.value());
+      return add(kind, counts ? MapStore.maxGrowth(write) : 0);
+    }
     if (write.kind() == Kind.LOCK) {
-      long bytes = LockTable.bytes(name, write.caller());
-      lockBytes += bytes;
-      return () -> lockBytes -= bytes;
+      return add(DataKind.LOCKS, LockTable.bytes(name, write.caller()));
     }
     if (createsCounter(write, state)) {
       newCounters.add(name);
-      counterBytes += Counters.bytes(name);
+      Runnable uncount = add(DataKind.COUNTERS, Counters.bytes(name));
       return () -> {
         newCounters.remove(name);
-        counterBytes -= Counters.bytes(name);
+        uncount.run();
       };
     }
     return () -> {};
+  }
+
+  private Runnable add(DataKind kind, long growth) {
+    change(kind, growth);
+    return () -> change(kind, -growth);
+  }
+
+  private void change(DataKind kind, long change) {
+    bytes.merge(kind, change, Long::sum);
+    total += change;
   }
 
   /** Whether a write creates a counter that neither exists nor is created by a pending write. */
@@ -50,14 +60,10 @@ public final class PendingGrowth {
   }
 
   public long bytes() {
-    return mapBytes + counterBytes + lockBytes;
+    return total;
   }
 
-  long counterBytes() {
-    return counterBytes;
-  }
-
-  long lockBytes() {
-    return lockBytes;
+  long bytes(DataKind kind) {
+    return bytes.getOrDefault(kind, 0L);
   }
 }

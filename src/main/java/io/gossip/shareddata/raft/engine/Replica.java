@@ -8,7 +8,6 @@ import io.gossip.shareddata.raft.data.DataStateMachine;
 import io.gossip.shareddata.raft.data.DataStateMachine.Waiting;
 import io.gossip.shareddata.raft.data.DataSummary;
 import io.gossip.shareddata.raft.data.LogClock;
-import io.gossip.shareddata.raft.data.PendingGrowth;
 import io.gossip.shareddata.raft.data.WriteBatches;
 import io.gossip.shareddata.raft.message.ControlMessage;
 import io.gossip.shareddata.raft.message.Outbox;
@@ -59,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@link ReplicaData} applies the log, and {@link LogTail} knows what is not applied yet.
  *   <li>{@link IncomingSnapshot} builds the data of a snapshot from the leader.
- *   <li>{@link Writes} and {@link Reads} serve calls on the leader.
+ *   <li>{@link Admission}, {@link Writes} and {@link Reads} serve calls on the leader.
  *   <li>{@link SecondCopy} delays the responses of a sole voter without a disk.
  *   <li>{@link Snapshots} bounds the log, and {@link Followers} adapts what the leader sends.
  *   <li>{@link Elections} and {@link RaftClock} time the elections.
@@ -98,6 +97,7 @@ public final class Replica {
   private final Snapshots snapshots;
   private final Writes writes;
   private final Reads reads;
+  private final Admission admission;
   private final Followers followers;
   private final SecondCopy secondCopy;
   private int followersTerm;
@@ -169,6 +169,7 @@ public final class Replica {
     this.writes = new Writes(self, limits, log, new WriteBatches(host, group, this::replicate));
     this.reads =
         new Reads(raft, data, writes, witness -> leads() && witness.confirms(self, view()));
+    this.admission = new Admission(this, host, writes, limits);
     scaleTimeouts();
     ignore(raft.start());
     data.started();
@@ -297,10 +298,6 @@ public final class Replica {
     return writes.pendingBytes();
   }
 
-  public PendingGrowth pendingGrowth() {
-    return writes.growth();
-  }
-
   /** When it last took a snapshot, epoch ms; 0 for never. */
   public long snapshotAt() {
     return data.snapshotAt();
@@ -372,6 +369,11 @@ public final class Replica {
 
   private static List<Endpoint> endpoints(Collection<RaftEndpoint> all) {
     return all.stream().map(each -> (Endpoint) each).toList();
+  }
+
+  /** Serves the request of a node. */
+  public CompletableFuture<Outcome> serve(Operation request, @Nullable TermWitness witness) {
+    return admission.serve(request, witness);
   }
 
   /**

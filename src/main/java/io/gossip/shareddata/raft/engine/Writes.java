@@ -53,21 +53,30 @@ final class Writes {
     return growth;
   }
 
+  private static Object identity(Operation operation) {
+    Caller caller = operation.caller();
+    return caller.equals(Caller.NONE)
+        ? Map.entry(operation.kind(), operation.name())
+        : new Caller(caller.node(), caller.life(), caller.number(), 0);
+  }
+
+  /** Whether a copy of this request is pending. */
+  boolean isPending(Operation operation) {
+    return pending.containsKey(identity(operation));
+  }
+
   CompletableFuture<Outcome> write(Operation operation, DataStateMachine state) {
     Caller caller = operation.caller();
     // A retry joins the pending write. Callers retry when the log is slow, and their copies would
     // make it slower still.
-    Object identity =
-        caller.equals(Caller.NONE)
-            ? Map.entry(operation.kind(), operation.name())
-            : new Caller(caller.node(), caller.life(), caller.number(), 0);
+    Object identity = identity(operation);
     CompletableFuture<Outcome> open = pending.get(identity);
     if (open != null) {
       return open;
     }
     // Locks and the leader's own entries are small and never wait. A burst of map writes would
     // otherwise delay the release of a lock, or of all locks of a failed node.
-    boolean throttled = !caller.equals(Caller.NONE) && !operation.kind().concernsLock();
+    boolean throttled = !caller.isLeader() && !operation.kind().concernsLock();
     if (throttled && pendingBytes >= limits.logBytes()) {
       // Many callers together could exhaust the heap. They keep the write and send it again.
       return CompletableFuture.failedFuture(new CannotReplicateException(self));

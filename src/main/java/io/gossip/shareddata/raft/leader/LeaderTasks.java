@@ -3,7 +3,6 @@ package io.gossip.shareddata.raft.leader;
 import static io.gossip.shareddata.raft.model.Later.ignore;
 import static io.gossip.shareddata.raft.model.Later.then;
 
-import io.gossip.shareddata.raft.data.Capacity;
 import io.gossip.shareddata.raft.engine.Replica;
 import io.gossip.shareddata.raft.leader.Membership.Status;
 import io.gossip.shareddata.raft.message.ControlMessage;
@@ -121,16 +120,8 @@ public final class LeaderTasks {
       return;
     }
     Caller caller = request.operation().caller();
-    Operation operation =
-        Capacity.admit(
-            request.operation(),
-            leader.state(),
-            settings.limits().maxDataBytes(),
-            leader.pendingGrowth());
     then(
-        operation.kind().reads()
-            ? leader.read(operation, request.witness())
-            : leader.write(operation),
+        leader.serve(request.operation(), request.witness()),
         (outcome, problem) -> {
           // Without a response the caller backs off and retries under the same number.
           if (problem == null) {

@@ -2,6 +2,8 @@ package io.gossip.shareddata.raft.model;
 
 import io.gossip.member.Bytes;
 import io.gossip.shareddata.raft.model.SnapshotRecord.Answer;
+import io.gossip.shareddata.sessions.format.SessionChange;
+import io.gossip.shareddata.sessions.format.StoredSession;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -70,15 +72,13 @@ public final class Operation {
       return this == HOLDER || this == LOCK || this == GIVE_UP || this == UNLOCK;
     }
 
+    public boolean changesMap() {
+      return stores() || this == REMOVE || this == REMOVE_IF || this == CLEAR;
+    }
+
     /** Whether its log entry may change a map or a counter. */
     public boolean changesData() {
-      return stores()
-          || this == REMOVE
-          || this == REMOVE_IF
-          || this == CLEAR
-          || this == ADD
-          || this == SET_IF
-          || this == BATCH;
+      return changesMap() || this == ADD || this == SET_IF || this == BATCH;
     }
 
     /** Whether it only reads, and so needs no log entry. */
@@ -99,6 +99,11 @@ public final class Operation {
    */
   public record Caller(String node, long life, long number, long oldest) {
     public static final Caller NONE = new Caller("", 0, 0, 0);
+
+    /** Whether the leader has created the entry itself. */
+    public boolean isLeader() {
+      return node.isEmpty();
+    }
   }
 
   /** What the pages of an {@code ENTRIES} request contain. */
@@ -243,6 +248,37 @@ public final class Operation {
 
   public boolean countsInEntry() {
     return kind == Kind.PUT_IF_ABSENT && second == 1;
+  }
+
+  /** Reads an entry, or else the entry with the same key in another map. */
+  public static Operation getOr(String map, Bytes key, String otherMap) {
+    return of(Kind.GET, map, key).expecting(Bytes.ofText(otherMap));
+  }
+
+  /** The map that a {@code GET} reads if its own has no entry; empty if there is none. */
+  public String otherMap() {
+    require(kind == Kind.GET, "other map");
+    return expected.text();
+  }
+
+  /**
+   * Asks the leader to merge a change into a session. It is a {@code REPLACE_IF} with a flag, whose
+   * expected value never matches. A leader that logs it unchanged thus returns the present entry.
+   */
+  public static Operation mergeSession(Bytes key, SessionChange change) {
+    return of(Kind.REPLACE_IF, StoredSession.MAP, key)
+        .expecting(change.encodeBefore())
+        .with(change.encodeAfter())
+        .numbers(0, 1);
+  }
+
+  public boolean mergesSession() {
+    return kind == Kind.REPLACE_IF && second == 1;
+  }
+
+  public SessionChange sessionChange() {
+    require(mergesSession(), "session change");
+    return SessionChange.decode(expected, value);
   }
 
   /** Reads the page of a map that follows the key, or the first page without one. */

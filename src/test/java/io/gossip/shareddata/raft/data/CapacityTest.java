@@ -3,11 +3,13 @@ package io.gossip.shareddata.raft.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.member.Bytes;
+import io.gossip.shareddata.encoding.Windows;
 import io.gossip.shareddata.raft.model.Operation;
 import io.gossip.shareddata.raft.model.Operation.Caller;
 import io.gossip.shareddata.raft.model.Operation.Kind;
 import io.gossip.shareddata.raft.model.Outcome;
 import io.gossip.shareddata.raft.model.SnapshotRecord;
+import io.gossip.shareddata.sessions.format.StoredSession;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CapacityTest {
   private static final long LIMIT = 1 << 20;
@@ -28,6 +31,7 @@ class CapacityTest {
           "long keys", i -> put("m", "k".repeat(4_000) + i, 1),
           "long map names", i -> put("m".repeat(4_000) + i, "k", 1),
           "windows", CapacityTest::window,
+          "sessions", i -> session(i, true),
           "additions", i -> Operation.add("c" + i, 1),
           "compare-and-sets", i -> Operation.setIf("c" + i, 0, 1),
           "locks", i -> Operation.of(Kind.LOCK, "l" + i),
@@ -47,7 +51,13 @@ class CapacityTest {
 
   private static Operation window(int number) {
     return Operation.countInEntry(
-        "__vertx.gossip.windows", Bytes.ofText("w" + number), Bytes.wrap(new byte[9]), 60_000);
+        Windows.MAP, Bytes.ofText("w" + number), Bytes.wrap(new byte[9]), 60_000);
+  }
+
+  private static Operation session(int number, boolean confirmed) {
+    return Operation.of(Kind.PUT, StoredSession.MAP, Bytes.ofText("s" + number))
+        .with(new StoredSession(1, 1, 60_000, confirmed ? 1 : -1, Map.of()).encode())
+        .withTtl(60_000L + number);
   }
 
   private Operation next(String node, Operation operation) {
@@ -78,7 +88,8 @@ class CapacityTest {
   void whateverACallerCreatesEndsInARefusalAtTheLimit(String creator) {
     int refused = fill(creator);
     long bytes = state.bytes();
-    assertThat(bytes).isBetween(LIMIT - 5_000, LIMIT);
+    long share = LIMIT / Map.of("sessions", 2, "windows", 4).getOrDefault(creator, 1);
+    assertThat(bytes).isBetween(share - 5_000, share);
     assertThat(new Inventory(state).refusedWrites()).isEqualTo(1);
 
     Operation late = CREATORS.get(creator).apply(refused);
@@ -94,13 +105,60 @@ class CapacityTest {
     fill("additions");
     assertThat(state.bytes() - maps).isBetween(RESERVE - 1_000, RESERVE);
     fill("locks");
-    assertThat(state.lockBytes()).isBetween(RESERVE - 2_000, RESERVE);
+    assertThat(state.countedBytes(DataKind.LOCKS)).isBetween(RESERVE - 2_000, RESERVE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sessions", "windows"})
+  void fullMapsLeaveRoomForThoseThatAlreadyExceedTheirReserve(String creator) {
+    limit = 16 * RESERVE;
+    int made = 0;
+    while (state.bytes() < 2 * RESERVE) {
+      accepts(CREATORS.get(creator).apply(made++));
+    }
+    fill("long keys");
+
+    while (accepts(CREATORS.get(creator).apply(made))) {
+      made++;
+    }
+
+    assertThat(state.bytes()).isBetween(limit + RESERVE - 1_000, limit + RESERVE);
+  }
+
+  @Test
+  void mapsHaveAReserveBesideFullCounters() {
+    fill("additions");
+    fill("entries");
+
+    assertThat(state.countedBytes(DataKind.MAPS)).isBetween(LIMIT / 16 - 1_000, LIMIT / 16);
+  }
+
+  @Test
+  void unconfirmedSessionsTakeNoRoomFromOtherDataAndTheOldestGoFirst() {
+    int flood = 5_000;
+    for (int i = 0; i < flood; i++) {
+      assertThat(accepts(session(i, false))).isTrue();
+    }
+    assertThat(accepts(session(0, true))).isTrue();
+    assertThat(evict()).startsWith("s1", "s2").doesNotContain("s0");
+    assertThat(state.bytes()).isBetween(LIMIT / 2 - 1_000, LIMIT / 2);
+
+    fill("entries");
+    assertThat(state.countedBytes(DataKind.MAPS)).isBetween(LIMIT - 2_000, LIMIT);
+    assertThat(evict()).isNotEmpty().doesNotContain("s" + (flood - 1));
+    assertThat(state.bytes()).isBetween(LIMIT + RESERVE - 1_000, LIMIT + RESERVE);
+    assertThat(accepts(session(flood, true))).isTrue();
+  }
+
+  private List<String> evict() {
+    List<Bytes> keys = Capacity.evictable(state, limit, Integer.MAX_VALUE);
+    keys.forEach(key -> accepts(Operation.of(Kind.REMOVE, StoredSession.MAP, key)));
+    return keys.stream().map(Bytes::text).toList();
   }
 
   @Test
   void dataBeyondTheLimitCanBeChangedAndRemoved() {
-    accepts(window(0));
-    Stream.of("entries", "additions", "locks").forEach(this::fill);
+    Stream.of("entries", "windows", "additions", "locks").forEach(this::fill);
     limit = 1;
 
     assertThat(
@@ -119,7 +177,7 @@ class CapacityTest {
                 Operation.of(Kind.LOCK, "gossip.leader.cron"),
                 Operation.of(Kind.LOCK, "gossip.keyed.carts")))
         .allMatch(this::accepts);
-    assertThat(List.of(put("m", "k0", 200), window(1), Operation.add("absent", 1)))
+    assertThat(List.of(put("m", "k0", 200), window(10_000), Operation.add("absent", 1)))
         .noneMatch(this::accepts);
   }
 
