@@ -93,7 +93,7 @@ public final class DataNode implements SessionHost.Source {
           new RaftBackend(new RaftAgreement(promises, host, options.getHandoverMillis()), host);
     }
     this.services = new ServiceData(mandates, backend);
-    this.sessions = new NodeSessions(this, backend.agreement(), calls, nodes);
+    this.sessions = new NodeSessions(this, backend.agreement(), calls, nodes, peer::now);
     monitoring.expectedNodes(options.getExpectNodes());
   }
 

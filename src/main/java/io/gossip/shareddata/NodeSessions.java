@@ -2,6 +2,7 @@ package io.gossip.shareddata;
 
 import io.gossip.assembly.MemberCalls;
 import io.gossip.assembly.MemberData;
+import io.gossip.bus.NotDeliveredException;
 import io.gossip.bus.internal.VertxNode;
 import io.gossip.integration.cluster.Agreement;
 import io.gossip.member.Bytes;
@@ -17,6 +18,7 @@ import io.gossip.shareddata.sessions.format.SessionChange;
 import io.gossip.shareddata.sessions.format.StoredSession;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the session stores of a node to its backend and to the other nodes. Thread-safe. */
@@ -25,12 +27,18 @@ final class NodeSessions implements SessionHost {
   private final @Nullable Agreement agreement;
   private final ObservedCalls observed;
   private final ClusterNodes nodes;
+  private final LongSupplier clock;
   private final PendingSaves saves = new PendingSaves();
   private volatile String self = "";
   private volatile @Nullable MemberCalls calls;
 
   NodeSessions(
-      MemberData data, @Nullable Agreement agreement, ObservedCalls observed, ClusterNodes nodes) {
+      MemberData data,
+      @Nullable Agreement agreement,
+      ObservedCalls observed,
+      ClusterNodes nodes,
+      LongSupplier clock) {
+    this.clock = clock;
     this.data = data;
     this.agreement = agreement;
     this.observed = observed;
@@ -67,10 +75,18 @@ final class NodeSessions implements SessionHost {
         : nodes.ids().stream()
             .map(VertxNode::member)
             .filter(member -> SessionHost.tagOf(member) == tag && !member.equals(self))
-            .map(
-                member ->
-                    peer.call(member, PendingSaves.ENDPOINT, request, PendingSaves.WAIT_MILLIS))
+            .map(member -> ask(peer, member, request, clock.getAsLong() + PendingSaves.WAIT_MILLIS))
             .toList();
+  }
+
+  /** Asks again if a connection breaks, because the member is probably still saving. */
+  private Future<Bytes> ask(MemberCalls peer, String member, Bytes request, long deadline) {
+    return peer.call(member, PendingSaves.ENDPOINT, request, deadline - clock.getAsLong())
+        .recover(
+            cause ->
+                cause instanceof NotDeliveredException || clock.getAsLong() >= deadline
+                    ? Future.failedFuture(cause)
+                    : ask(peer, member, request, deadline));
   }
 
   @Override
