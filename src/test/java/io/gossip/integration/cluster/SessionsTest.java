@@ -12,7 +12,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.ext.auth.User;
 import io.vertx.ext.web.Router;
-import io.vertx.ext.web.handler.SessionHandler;
 import io.vertx.ext.web.handler.SimpleAuthenticationHandler;
 import java.net.CookieManager;
 import java.net.URI;
@@ -103,7 +102,7 @@ class SessionsTest {
 
   private void serve(Member member) throws Exception {
     Router router = Router.router(member.vertx());
-    router.route().handler(SessionHandler.create(member.gossip().sessionStore()));
+    router.route().handler(member.gossip().sessionHandler());
     router
         .route("/login")
         .handler(
