@@ -36,7 +36,8 @@ public class Chat extends VerticleBase {
 
   private Router router() {
     SessionHandler sessions =
-        SessionHandler.create(gossip.sessionStore())
+        gossip
+            .sessionHandler()
             .setCookieHttpOnlyFlag(true)
             .setCookieSameSite(CookieSameSite.STRICT);
     var users = PropertyFileAuthentication.create(vertx, config().getString("users"));

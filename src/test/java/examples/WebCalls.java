@@ -3,7 +3,6 @@ package examples;
 import io.gossip.app.Gossip;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
-import io.vertx.ext.web.handler.SessionHandler;
 
 /** The shortest use of each call for web applications. */
 final class WebCalls {
@@ -11,7 +10,7 @@ final class WebCalls {
 
   static void sessions(Gossip gossip, Router router) {
     // tag::sessions[]
-    router.route().handler(SessionHandler.create(gossip.sessionStore()));
+    router.route().handler(gossip.sessionHandler());
     // end::sessions[]
   }
 
