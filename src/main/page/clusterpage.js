@@ -133,7 +133,7 @@ const Replicas = ({ replicas, leader, dataId }) => Part("replicas is-stacked", "
 /** @param {RaftData} data */
 const Data = ({ maps, counters, locks, maxBytes, stale }) => [
   Part("maps", "Maps", maps, [
-    ["Name", nameCell],
+    ["Name", (map) => map.label ?? nameCell(map)],
     ["Entries", ({ entries }) => number(entries), true],
     ["Size", ({ bytes }) => h("span", { title: count(bytes, "byte") }, size(bytes)), true],
     ["Of limit", ({ bytes }) => percent(bytes / maxBytes), true],

@@ -5,21 +5,33 @@ import static io.gossip.bus.internal.ClusterStatus.list;
 import static io.gossip.bus.internal.ClusterStatus.named;
 
 import io.gossip.bus.internal.VertxNode;
+import io.gossip.shareddata.encoding.Windows;
 import io.gossip.shareddata.raft.Consensus;
 import io.gossip.shareddata.raft.data.Inventory;
 import io.gossip.shareddata.raft.leader.ReplicaStatus;
 import io.gossip.shareddata.raft.model.GroupView;
 import io.gossip.shareddata.replicated.RaftHost;
+import io.gossip.shareddata.sessions.format.StoredSession;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What this node's replica adds to the {@code sharedData} field of {@code gossip.cluster}. */
 final class RaftStatus {
+  private static final Map<String, String> LABELS =
+      Map.of(
+          StoredSession.MAP,
+          "Sessions",
+          StoredSession.ENDED_MAP,
+          "Ended sessions",
+          Windows.MAP,
+          "Rate limits");
+
   private static final Comparator<Inventory.MapSize> LARGEST_FIRST =
       Comparator.comparingLong(Inventory.MapSize::bytes)
           .reversed()
@@ -90,10 +102,13 @@ final class RaftStatus {
             "maps",
             list(
                 inventory.maps(),
-                Inventory.MapSize::name,
+                map ->
+                    LABELS.containsKey(map.name())
+                        ? LABELS.get(map.name()) + " " + map.name()
+                        : map.name(),
                 filter,
                 LARGEST_FIRST,
-                map -> named(map.name()).put("entries", map.entries()).put("bytes", map.bytes())))
+                RaftStatus::map))
         .put(
             "counters",
             listSorted(
@@ -125,6 +140,11 @@ final class RaftStatus {
             .put("total", total)
             .put("matching", total)
         : list(byName, name, filter, toJson);
+  }
+
+  private static JsonObject map(Inventory.MapSize map) {
+    JsonObject json = named(map.name()).put("entries", map.entries()).put("bytes", map.bytes());
+    return LABELS.containsKey(map.name()) ? json.put("label", LABELS.get(map.name())) : json;
   }
 
   private static JsonObject lock(Inventory.Lock lock) {

@@ -89,6 +89,12 @@ class ClusterPageIT extends InTheBrowser {
       dashboard.at("").find(".pages a", "Shared data").click();
       assertThat(dashboard.find(".is-durability .value")).hasText("On disk");
       assertThat(dashboard.find(".is-maps tbody th")).hasText("invoice\\u202efdp.exe");
+      Gossip gossip = within(60, Gossip.start(node));
+      within(60, gossip.sessionStore().put(gossip.sessionStore().createSession(600_000)));
+      within(60, gossip.increment("rate:ada", 600_000));
+      assertThat(dashboard.find(".is-maps tbody th", "Sessions")).hasText("Sessions");
+      dashboard.find(".cluster-page .search").fill("rate");
+      assertThat(dashboard.find(".is-maps tbody th")).hasText("Rate limits");
       dashboard.find(".pages a", "Metrics").click();
       for (String chart : List.of("calls", "commit", "flush", "bus")) {
         assertThat(dashboard.find("[data-chart=" + chart + "] .legend .number").first())
