@@ -37,7 +37,10 @@ final class SessionSave {
     boolean newId = from == null || !from.id().equals(cookie.id());
     boolean changes = from == null || newId || !from.values().equals(values.result());
     Future<Void> saved =
-        session.inTurn(changes, () -> values.compose(this::write).recover(this::failed));
+        session.inTurn(
+            changes,
+            () ->
+                deleteDestroyed().compose(_ -> values).compose(this::write).recover(this::failed));
     if (changes) {
       host.saves().add(key, saved, newId);
     }
@@ -59,7 +62,7 @@ final class SessionSave {
     }
     SessionOrigin from = session.origin();
     if (from == null) {
-      return deleteDestroyed().compose(_ -> create(values, values, !host.evicts()));
+      return create(values, values, !host.evicts());
     }
     SessionChange change = SessionChange.between(from.values(), values, host.data().now());
     return from.id().equals(cookie.id()) ? update(from, change) : move(from, change, values);

@@ -209,6 +209,19 @@ class SessionStoreTest {
   }
 
   @Test
+  void aDestructionHoldsIfTheNextSessionCannotBeStored() throws Exception {
+    String cookie = create(Map.of("user", "ada"));
+    Session logout = await(here.get(cookie));
+    logout.destroy();
+    logout.data().put("socket", new Object());
+
+    Response refused = respond(here, logout);
+
+    assertThat(await(there.get(refused.cookie))).isNull();
+    assertThat(await(there.get(cookie))).isNull();
+  }
+
+  @Test
   void bothLoginsOfADoubleClickKeepTheCart() throws Exception {
     String cookie = create(Map.of("cart", 1));
     Session first = await(here.get(cookie));
