@@ -7,6 +7,6 @@ interface SessionLoop {
   /** Completes on that thread after the given time. */
   Future<?> timer(long millis);
 
-  /** Completes on that thread with the given result. */
+  /** Completes in a later turn of that thread with the given result. */
   <T> Future<T> resume(Future<T> result);
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Connects {@code SessionHandler} to the reads and saves of a member's sessions. */
 public final class SharedSessionStore implements SessionStore {
   private final SessionHost host;
+  private final SessionLoop loop;
   private final SessionEntries entries;
   private final SessionReads reads;
   private final VertxContextPRNG random;
@@ -32,12 +33,13 @@ public final class SharedSessionStore implements SessionStore {
 
     @Override
     public <T> Future<T> resume(Future<T> result) {
-      return Contexts.onCurrent(vertx, result);
+      return Contexts.after(vertx.getOrCreateContext(), result).compose(_ -> result);
     }
   }
 
   SharedSessionStore(SessionHost host, SessionLoop loop, VertxContextPRNG random) {
     this.host = host;
+    this.loop = loop;
     this.entries = new SessionEntries(host, loop);
     this.reads = new SessionReads(host, entries, loop);
     this.random = random;
@@ -99,7 +101,9 @@ public final class SharedSessionStore implements SessionStore {
         .onComplete(
             (session, failure) -> {
               if (session == null && failure == null) {
-                ScopedValue.where(missed, cookieValue).run(result::complete);
+                // In a later turn, the caller has added its listener.
+                loop.resume(Future.succeededFuture())
+                    .onComplete(_ -> ScopedValue.where(missed, cookieValue).run(result::complete));
               } else {
                 result.complete(session, failure);
               }
