@@ -86,8 +86,8 @@ import org.jspecify.annotations.Nullable;
  *       user's counter, in one verticle instance of the cluster.
  *   <li><b>Maps, locks and counters:</b> with the option {@code sharedData}, {@link #sharedData}
  *       provides them. Singletons and keyed services need that option too, unless they opt out.
- *   <li><b>Web applications:</b> with shared data, {@link #sessionStore} keeps sessions and {@link
- *       #increment} counts for rate limits.
+ *   <li><b>Web applications:</b> with shared data, {@link #sessionHandler} keeps sessions and
+ *       {@link #increment} counts for rate limits.
  *   <li><b>Testing:</b> while a {@code FakeGossip} runs, {@code start} shares it, unless its
  *       arguments specify another event bus address. It then ignores the file, the variables and
  *       all other options, opens no port, and mounts a dashboard with default options. A fake with
