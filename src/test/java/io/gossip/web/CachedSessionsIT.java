@@ -17,20 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** An application's login in a real browser, behind an nginx that even caches cookies. */
 @Timeout(180)
 class CachedSessionsIT extends InTheBrowser {
-  private static final String SERVER =
-      """
-      proxy_cache_path %s keys_zone=site:1m;
-      upstream members { %s }
-      server {
-        listen PORT;
-        location / {
-          proxy_pass http://members;
-          proxy_cache site;
-          proxy_ignore_headers Set-Cookie;
-          add_header X-Cache $upstream_cache_status;
-        }
-      }""";
-
   private static final String ASSET = "/own/asset?cache&put=seen&value=asset";
 
   @TempDir private Path folder;
@@ -41,13 +27,29 @@ class CachedSessionsIT extends InTheBrowser {
     site.stop();
   }
 
+  private String server(String members) {
+    return """
+      proxy_cache_path %s keys_zone=site:1m;
+      upstream members { %s }
+      server {
+        listen PORT;
+        location / {
+          proxy_pass http://members;
+          proxy_cache site;
+          proxy_ignore_headers Set-Cookie;
+          add_header X-Cache $upstream_cache_status;
+        }
+      }"""
+        .formatted(folder.resolve("cache"), members);
+  }
+
   @Test
   void aCachedResponseLogsNobodyElseIn() throws Exception {
     site = new SiteCluster(SiteCluster.Store.RAFT, folder);
     site.start(false);
     String members =
         site.ports().stream().map(port -> "server 127.0.0.1:" + port + ";").collect(joining(" "));
-    try (Nginx nginx = new Nginx(folder, SERVER.formatted(folder.resolve("cache"), members));
+    try (Nginx nginx = new Nginx(folder, server(members));
         BrowserContext first = chromium.browser().newContext();
         BrowserContext second = chromium.browser().newContext()) {
       String root = "http://127.0.0.1:" + nginx.port;

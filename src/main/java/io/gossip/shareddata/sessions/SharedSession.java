@@ -86,7 +86,8 @@ final class SharedSession extends AbstractSession {
   public synchronized void destroy() {
     super.destroy();
     destroyedId = id();
-    if (origin instanceof SessionOrigin stored) {
+    SessionOrigin stored = origin;
+    if (stored != null) {
       destroyedKey = stored.key();
     }
     origin = null;
@@ -136,7 +137,8 @@ final class SharedSession extends AbstractSession {
 
   /** Encodes the values. Call it only for a save: it detaches the user from the request. */
   Map<String, Bytes> values() {
-    Map<String, Bytes> stored = origin instanceof SessionOrigin from ? from.values() : Map.of();
+    SessionOrigin from = origin;
+    Map<String, Bytes> stored = from == null ? Map.of() : from.values();
     Map<String, Bytes> values = new HashMap<>();
     if (!isEmpty()) {
       data()

@@ -10,7 +10,6 @@ import io.vertx.ext.web.Session;
 import io.vertx.ext.web.handler.SessionHandler;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +84,7 @@ final class SharedSessionHandler implements SessionHandler {
           .response()
           .addCookie(
               Cookie.cookie(name + SAVING + store.tag(), "1")
-                  .setMaxAge(TimeUnit.MILLISECONDS.toSeconds(PendingSaves.WAIT_MILLIS))
+                  .setMaxAge(PendingSaves.WAIT_MILLIS / 1_000)
                   .setPath(path)
                   .setSecure(secure)
                   .setSameSite(sameSite)

@@ -154,7 +154,7 @@ class SessionSiteTest {
     Supplier<Page> slow = visitor.hold("/?put=upload&value=done");
 
     visitor.get("/?logout&flush");
-    slow.get();
+    assertThat(slow.get().status()).isEqualTo(200);
 
     assertThat(visitor.get("/").user()).isNull();
     assertThat(copy.get("/").user()).isNull();

@@ -29,7 +29,7 @@ public record SessionChange(Map<String, Bytes> before, Map<String, Bytes> after,
 
   private static Map<String, Bytes> differing(Map<String, Bytes> kept, Map<String, Bytes> other) {
     Map<String, Bytes> result = new HashMap<>(kept);
-    result.entrySet().removeIf(each -> each.getValue().equals(other.get(each.getKey())));
+    result.entrySet().removeIf(each -> Objects.equals(each.getValue(), other.get(each.getKey())));
     return result;
   }
 
