@@ -120,6 +120,18 @@ public final class Requests {
       return window.isEmpty() || window.iterator().next().number >= call.number;
     }
 
+    /** Reads can work while no write commits, so a read does not end the wait of a write. */
+    long waitingAfter(Call answered, long now) {
+      if (answered.operation.kind().reads()) {
+        for (Call each : window) {
+          if (!each.operation.kind().reads()) {
+            return Math.max(waitingSince, each.sentAt);
+          }
+        }
+      }
+      return now;
+    }
+
     int size() {
       return queue.size() + window.size();
     }
@@ -301,7 +313,7 @@ public final class Requests {
     Lane lane = lane(call.operation);
     // A small call can overtake large writes that a blocked TCP port stops, and must not hide them.
     if (lane.isOldest(call)) {
-      lane.waitingSince = lane.size() == 1 ? Long.MAX_VALUE : now;
+      lane.waitingSince = lane.size() == 1 ? Long.MAX_VALUE : lane.waitingAfter(call, now);
     }
     Lane other = lane.equals(data) ? locks : data;
     if (other.size() == 0) {

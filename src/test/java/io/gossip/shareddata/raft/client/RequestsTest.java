@@ -72,6 +72,18 @@ class RequestsTest {
   }
 
   @Test
+  void anEarlierReadHidesNoWaitingWrite() {
+    Requests requests = new Requests("a", SimulatedNodes.LIMITS, 0);
+    ignore(requests.add(Operation.of(Kind.GET, "map", Bytes.EMPTY), 100, 10_000));
+    ignore(requests.add(SimulatedCluster.INCREMENT, 200, 10_000));
+    requests.advance(200, operation -> true);
+
+    requests.answered(6_000, 1, 1, Outcome.of(true));
+
+    assertEquals(200, requests.waitingSince());
+  }
+
+  @Test
   void answeredLockCallsHideNoWaitingWrite() {
     Requests requests = new Requests("a", SimulatedNodes.LIMITS, 0);
     Operation lock = Operation.of(Kind.HOLDER, "lock", Bytes.EMPTY);
