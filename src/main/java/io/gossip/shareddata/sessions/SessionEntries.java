@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
  * of an ID, so that nobody can take over a session from a backup or an error message. Thread-safe.
  */
 final class SessionEntries {
-  // A note is one of these, or the key of the session's successor.
+  /** The note after a logout. Any other has the key of the session's successor. */
   private static final String NO_SUCCESSOR = "";
+
+  /** Precedes that key until the successor has taken over the values. */
   private static final String MOVING = "?";
 
   /** Covers the requests that a browser has sent before it received a new ID. */
@@ -51,11 +53,11 @@ final class SessionEntries {
     }
   }
 
-  /** Whether a value of {@link SessionHost#find} shows that the session has got another ID. */
-  static boolean hasMoved(@Nullable Bytes found) {
-    return found != null
-        && !StoredSession.isEntry(found)
-        && !NO_SUCCESSOR.equals(Values.decode(found));
+  /** The key of the successor, if a value of {@link SessionHost#find} names one. */
+  static Optional<String> successorIn(@Nullable Bytes found) {
+    String note =
+        found == null || StoredSession.isEntry(found) ? NO_SUCCESSOR : Values.decode(found);
+    return note.equals(NO_SUCCESSOR) ? Optional.empty() : Optional.of(note.replace(MOVING, ""));
   }
 
   private Future<AsyncMap<String, byte[]>> sessions() {
@@ -134,7 +136,7 @@ final class SessionEntries {
   /** Reserves the room for a session under its new key, and only then removes the old entry. */
   Future<Optional<StoredSession>> beginMove(String oldKey, String key, StoredSession reservation) {
     Future<?> noted =
-        notes().compose(map -> map.putIfAbsent(oldKey, MOVING, NOTE_MILLIS)).otherwiseEmpty();
+        notes().compose(map -> map.putIfAbsent(oldKey, MOVING + key, NOTE_MILLIS)).otherwiseEmpty();
     return put(key, reservation.encode(), RESERVATION_MILLIS)
         .compose(_ -> noted)
         .compose(_ -> remove(oldKey))
@@ -158,7 +160,7 @@ final class SessionEntries {
                 .compose(map -> map.get(key))
                 .compose(
                     note ->
-                        note == null || note.equals(NO_SUCCESSOR) || note.equals(MOVING)
+                        note == null || note.equals(NO_SUCCESSOR) || note.startsWith(MOVING)
                             ? Future.succeededFuture(false)
                             : sessions().compose(map -> map.get(note)).map(next -> next != null)));
   }

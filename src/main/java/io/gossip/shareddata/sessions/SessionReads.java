@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 final class SessionReads {
   /** How long a request waits for a save on a member that it cannot ask. */
   private static final long EARLIER_RELEASE_MILLIS = 2_000;
-
-  /** The timeout of a session that only stands in for one that has moved. */
-  private static final long STAND_IN_MILLIS = 1_800_000;
 
   private final SessionHost host;
   private final SessionEntries entries;
@@ -45,8 +43,9 @@ final class SessionReads {
               if (origin != null) {
                 return Future.succeededFuture(confirmed(origin));
               }
-              return SessionEntries.hasMoved(found)
-                  ? Future.succeededFuture(standIn(cookie, key))
+              Optional<String> successor = SessionEntries.successorIn(found);
+              return successor.isPresent()
+                  ? host.find(successor.get()).map(next -> standIn(cookie, key, next))
                   : findNew(cookie, key);
             });
   }
@@ -114,10 +113,17 @@ final class SessionReads {
    * An empty session with the old ID, which cannot be saved. Without a session, {@code
    * SessionHandler} would create one, whose cookie would replace that of the login.
    */
-  private SessionOrigin standIn(SessionCookie cookie, String key) {
-    long now = host.data().now();
+  private @Nullable SessionOrigin standIn(
+      SessionCookie cookie, String key, @Nullable Bytes successor) {
+    if (successor == null || !StoredSession.isEntry(successor)) {
+      return null;
+    }
+    // A login in this request would pass the timeout on.
+    long timeout = StoredSession.decode(successor).timeout();
     return SessionOrigin.of(
-        cookie.id(), key, new StoredSession(1, cookie.issuedAt(), STAND_IN_MILLIS, now, Map.of()));
+        cookie.id(),
+        key,
+        new StoredSession(1, cookie.issuedAt(), timeout, host.data().now(), Map.of()));
   }
 
   /** During a rolling upgrade, the cookie of a member of 0.9.0 names the version that it saves. */

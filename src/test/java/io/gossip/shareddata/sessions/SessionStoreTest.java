@@ -134,12 +134,13 @@ class SessionStoreTest {
 
   @Test
   void theOldIdHasNoValuesAndKeepsNoneButGetsNoNewCookie() throws Exception {
-    String old = create(Map.of("cart", 1));
+    String old = save(here, here.createSession(60_000).put("cart", 1));
     String current = save(here, await(here.get(old)).regenerateId().put("user", "ada"));
 
     Session late = await(there.get(old));
     assertThat(late.data()).isEmpty();
     assertThat(late.isRegenerated()).isFalse();
+    assertThat(late.timeout()).isEqualTo(60_000);
     assertThat(save(there, late)).isEqualTo(old);
     assertThatThrownBy(() -> save(there, late.put("cart", 2)))
         .hasMessageContaining("regenerated its ID");
