@@ -162,19 +162,19 @@ class SessionSiteTest {
 
   @Test
   void theNextRequestSeesSixOverlappingChanges() {
-    assertThat(roundsThatMissAChange(OWN, 1_000)).isZero();
+    assertThat(roundsThatMissAChange(OWN, 1_000, 6)).isZero();
     ProcessCluster.log(
-        "%s without our handler: %d of 200 rounds miss a change",
-        store, roundsThatMissAChange(PLAIN, 200));
+        "%s without our handler: of 100 rounds, %d miss a single change, and %d one of six",
+        store, roundsThatMissAChange(PLAIN, 100, 1), roundsThatMissAChange(PLAIN, 100, 6));
   }
 
-  /** Each round has its own keys, so that a missed change causes no conflict. */
-  private static int roundsThatMissAChange(String handler, int rounds) {
+  /** Each round has its own session, so that a missed change causes no conflict. */
+  private static int roundsThatMissAChange(String handler, int rounds, int changes) {
     int missing = 0;
     for (int round = 0; round < rounds; round++) {
       SiteVisitor visitor = withCart(handler);
-      atOnce(6, i -> visitor.send("/?put=k" + i + "&value=v"));
-      missing += visitor.get("/").values().size() == 7 ? 0 : 1;
+      atOnce(changes, i -> visitor.send("/?put=k" + i + "&value=v"));
+      missing += visitor.get("/").values().size() == 1 + changes ? 0 : 1;
     }
     return missing;
   }
