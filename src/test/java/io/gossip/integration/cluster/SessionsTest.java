@@ -12,7 +12,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.ext.auth.User;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.Session;
 import io.vertx.ext.web.handler.SimpleAuthenticationHandler;
+import io.vertx.pgclient.PgConnection;
 import java.net.CookieManager;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -89,6 +91,35 @@ class SessionsTest {
     slowReleased.complete();
     assertThat(slow.get(30, TimeUnit.SECONDS)).isEqualTo("user19 7");
     assertThat(get("/count")).isEqualTo("nobody 1");
+  }
+
+  @Test
+  void aReadWaitsForAWriteThatPostgresHasReceived() throws Exception {
+    List<Member> all = EveryBackend.POSTGRES.start(members, POSTGRES);
+    var here = all.get(0).gossip().sessionStore();
+    var there = all.get(1).gossip().sessionStore();
+    Session session = here.createSession(60_000);
+    within(30, here.put(session));
+    within(30, there.get(session.value()));
+    PgConnection blocker = within(30, PgConnection.connect(members.vertx(), POSTGRES.database()));
+    within(30, blocker.query("BEGIN; SELECT FROM gossip_map FOR UPDATE").execute());
+
+    var saved = here.put(session.put("cart", 1));
+    awaitWaitingStatements(1);
+    var next = there.get(session.value());
+    awaitWaitingStatements(2);
+    within(30, blocker.close());
+
+    assertThat(within(30, next).data()).containsEntry("cart", 1);
+    within(30, saved);
+  }
+
+  private static void awaitWaitingStatements(int count) throws Exception {
+    new Poll(Duration.ofSeconds(5), 5)
+        .untilEqual(
+            "waiting statements",
+            count,
+            () -> POSTGRES.sql("SELECT pid FROM pg_locks WHERE NOT granted").size());
   }
 
   @Test
