@@ -154,12 +154,13 @@ class SmallHeapTest {
         .as("%s", filling)
         .startsWith("java.util.concurrent.RejectedExecutionException")
         .contains("maxDataBytes");
-    assertThat(bytes(caller)).as("%s", filling).isBetween(LIMIT * 9 / 10, LIMIT * 101 / 100);
+    long share = filling.fill.equals("longWindows") ? LIMIT / 4 : LIMIT;
+    assertThat(bytes(caller)).as("%s", filling).isBetween(share * 9 / 10, share * 101 / 100);
     for (ChildProcess member : cluster.running()) {
       long heap = member.call(60, "heap").getLong("result");
       ProcessCluster.log(
           "%s: %s, %d MiB in use on %s", filling, result.getValue("succeeded"), heap >> 20, member);
-      assertThat(heap).as("heap of %s after %s", member, filling).isLessThan(LIMIT + (24 << 20));
+      assertThat(heap).as("heap of %s after %s", member, filling).isLessThan(share + (24 << 20));
     }
     return result.getInteger("made");
   }
