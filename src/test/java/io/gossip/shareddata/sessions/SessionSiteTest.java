@@ -121,7 +121,6 @@ class SessionSiteTest {
   @ParameterizedTest
   @ValueSource(strings = {OWN, PLAIN})
   void aSlowRequestDoesNotUndoALogin(String handler) {
-    assumeTrue(store != Store.LOCAL, "the requests share one object, and so the ID of the login");
     for (int i = 0; i < 10; i++) {
       SiteVisitor visitor = withCart(handler);
       Supplier<Page> slow = visitor.hold("/?put=upload&value=done");
