@@ -67,6 +67,7 @@ final class FalseFindingOracle {
                   || isolatedByOthersFaults(observer, CONTACT_MILLIS)
                   || cluster.groups.diverged()
                   || otherFaults(CONTACT_MILLIS)
+                  || (otherFaults(CATCH_UP_MILLIS) && mayMissNewsOf(named, observer))
                   || restarts(CATCH_UP_MILLIS);
           case "catching-up" -> named.stream().allMatch(this::mayCatchUp);
           case "failed", "partition", "outage" ->
@@ -86,6 +87,11 @@ final class FalseFindingOracle {
     if (finding.advice().isEmpty() && finding.severity() != Severity.NOTICE) {
       cluster.journal.broken(Rule.NO_FALSE_FINDING, "no advice for: " + finding.line());
     }
+  }
+
+  /** Without a link to its source, a member may learn of a change only from the next repair. */
+  private boolean mayMissNewsOf(List<AppProcess> sources, AppProcess observer) {
+    return sources.stream().anyMatch(source -> !cluster.network.connects(source, observer));
   }
 
   private boolean callsMayFail() {
