@@ -270,7 +270,7 @@ final class Groups {
             .noneMatch(ids -> ids.containsAll(earlier.dataIds) && ids.containsAll(later.dataIds));
   }
 
-  private static boolean differ(Source one, Source other) {
+  static boolean differ(Source one, Source other) {
     return one.dataIds.size() > 1 || !one.dataIds.equals(other.dataIds);
   }
 }

@@ -207,6 +207,8 @@ final class JobOracle {
   private boolean mayBeForgotten(Run earlier, Run later) {
     return earlier.diverged
         || later.diverged
+        // The operator has kept another group's data, which has its own record of the job.
+        || Groups.differ(earlier.source, later.source)
         || cluster.copies.writes.stream()
             .anyMatch(
                 write ->
