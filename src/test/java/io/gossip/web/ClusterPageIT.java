@@ -94,7 +94,7 @@ class ClusterPageIT extends InTheBrowser {
       within(60, gossip.increment("rate:ada", 600_000));
       assertThat(dashboard.find(".is-maps tbody th", "Sessions")).hasText("Sessions");
       dashboard.find(".cluster-page .search").fill("rate");
-      assertThat(dashboard.find(".is-maps tbody th")).hasText("Rate limits");
+      assertThat(dashboard.find(".is-maps tbody th")).hasText(new String[] {"Rate limits"});
       dashboard.find(".pages a", "Metrics").click();
       for (String chart : List.of("calls", "commit", "flush", "bus")) {
         assertThat(dashboard.find("[data-chart=" + chart + "] .legend .number").first())
